@@ -29,21 +29,25 @@
 	</scm>
 
 	<modules>
-		<module>omnipaxos-bom</module>
-		<module>omnipaxos-core</module>
-		<module>omnipaxos-test</module>
-		<module>omnipaxos-storage</module>
-		<module>omnipaxos-objects</module>
-		<module>omnipaxos-log</module>
-		<module>omnipaxos-node</module>
-		<module>omnipaxos-work</module>
-		<module>omnipaxos-kotlin</module>
-		<module>omnipaxos-simulation</module>
-		<module>omnipaxos-http</module>
-		<module>omnipaxos-spring</module>
+		<module>modules/omnipaxos-bom</module>
+		<module>modules/omnipaxos-core</module>
+		<module>modules/omnipaxos-test</module>
+		<module>modules/omnipaxos-storage</module>
+		<module>modules/omnipaxos-objects</module>
+		<module>modules/omnipaxos-log</module>
+		<module>modules/omnipaxos-node</module>
+		<module>modules/omnipaxos-work</module>
+		<module>modules/omnipaxos-kotlin</module>
+		<module>modules/omnipaxos-simulation</module>
+		<module>modules/omnipaxos-http</module>
+		<module>modules/omnipaxos-spring</module>
 		<module>omnipaxos-spring-boot-autoconfigure</module>
 		<module>omnipaxos-spring-boot-starter</module>
-		<module>omnipaxos-spring-boot-test</module>
+		<module>modules/omnipaxos-spring-boot-test</module>
+		<module>modules/omnipaxos-spring-boot-starter-cache</module>
+		<module>modules/omnipaxos-spring-boot-starter-messaging</module>
+		<module>modules/omnipaxos-spring-boot-starter-bucket4j</module>
+		<module>modules/omnipaxos-spring-boot-starter-session</module>
 		<module>playground</module>
 		<module>sample-kv-app</module>
 	</modules>
@@ -60,6 +64,9 @@
 		<kotlin.version>2.4.21</kotlin.version>
 		<archunit.version>1.5.1</archunit.version>
 		<shedlock.version>7.10.1</shedlock.version>
+		<bucket4j.version>8.21.0</bucket4j.version>
+		<!-- The latest release whose tests are published. -->
+		<bucket4j-tests.version>8.19.0</bucket4j-tests.version>
 		<jctools.version>4.0.7</jctools.version>
 		<rocksdb.version>11.8.1</rocksdb.version>
 		<kubernetes.version>27.0.1</kubernetes.version>
@@ -205,6 +212,18 @@
 	</dependencyManagement>
 
 	<build>
+		<resources>
+			<resource>
+				<directory>src/main/resources</directory>
+			</resource>
+			<resource>
+				<directory>${maven.multiModuleProjectDirectory}</directory>
+				<targetPath>META-INF</targetPath>
+				<includes>
+					<include>LICENSE</include>
+				</includes>
+			</resource>
+		</resources>
 		<pluginManagement>
 			<plugins>
 				<plugin>
@@ -240,6 +259,13 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.5.1</version>
+					<configuration>
+						<archive>
+							<manifestEntries>
+								<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+							</manifestEntries>
+						</archive>
+					</configuration>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -311,6 +337,27 @@
 						<goals>
 							<goal>clean</goal>
 						</goals>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<!-- The name that Java derives from the file of a jar, which programs on the module path already use. -->
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>build-helper-maven-plugin</artifactId>
+				<version>3.6.2</version>
+				<executions>
+					<execution>
+						<id>module-name</id>
+						<goals>
+							<goal>regex-property</goal>
+						</goals>
+						<configuration>
+							<name>module.name</name>
+							<value>${project.artifactId}</value>
+							<regex>-</regex>
+							<replacement>.</replacement>
+							<failIfNoMatch>false</failIfNoMatch>
+						</configuration>
 					</execution>
 				</executions>
 			</plugin>
@@ -416,15 +463,27 @@
 		</profile>
 		<profile>
 			<!-- The tests of the starter with what the last build has compiled, on the oldest Spring Boot that it supports. -->
-			<id>boot-4.1</id>
+			<id>boot-4.0</id>
 			<properties>
-				<spring-boot.version>4.1.2</spring-boot.version>
+				<spring-boot.version>4.0.10</spring-boot.version>
+				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
 		<profile>
-			<id>benchmarks</id>
+			<!-- The same on Spring Boot 4.1. -->
+			<id>boot-4.1</id>
+			<properties>
+				<spring-boot.version>4.1.2</spring-boot.version>
+				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+				<maven.main.skip>true</maven.main.skip>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
+			<!-- Modules that an application does not need. -->
+			<id>with-tests</id>
 			<activation>
 				<property>
 					<name>!maven.test.skip</name>
@@ -432,6 +491,7 @@
 			</activation>
 			<modules>
 				<module>benchmarks</module>
+				<module>system-tests</module>
 			</modules>
 		</profile>
 		<profile>
@@ -488,7 +548,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Null-safety of the @NullMarked packages; javac is forked, so it is a gate of its own. -->
+			<!-- Null-safety of the @NullMarked packages. Error Prone needs the options in .mvn/jvm.config. -->
 			<id>nullaway</id>
 			<build>
 				<plugins>
@@ -499,21 +559,10 @@
 							<execution>
 								<id>default-compile</id>
 								<configuration>
-									<fork>true</fork>
 									<compilerArgs combine.children="append">
 										<arg>-XDcompilePolicy=simple</arg>
 										<arg>--should-stop=ifError=FLOW</arg>
 										<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-										<arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-										<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-										<arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
 									</compilerArgs>
 									<annotationProcessorPaths combine.children="append">
 										<path>
@@ -525,6 +574,53 @@
 											<groupId>com.uber.nullaway</groupId>
 											<artifactId>nullaway</artifactId>
 											<version>${nullaway.version}</version>
+										</path>
+									</annotationProcessorPaths>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- Error Prone's default checks, on the sources that the property names: see .ci/run. -->
+			<id>error-prone</id>
+			<activation>
+				<property>
+					<name>error-prone.sources</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>error-prone</id>
+								<phase>process-test-classes</phase>
+								<goals>
+									<goal>testCompile</goal>
+								</goals>
+								<configuration>
+									<compileSourceRoots>
+										<compileSourceRoot>${project.basedir}/src/main/java</compileSourceRoot>
+										<compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
+									</compileSourceRoots>
+									<testIncludes>${error-prone.sources}</testIncludes>
+									<outputDirectory>${project.build.directory}/error-prone</outputDirectory>
+									<useIncrementalCompilation>false</useIncrementalCompilation>
+									<compilerArgs combine.children="append">
+										<arg>-XDcompilePolicy=simple</arg>
+										<arg>--should-stop=ifError=FLOW</arg>
+										<arg>-Xplugin:ErrorProne</arg>
+									</compilerArgs>
+									<annotationProcessorPaths combine.self="override">
+										<path>
+											<groupId>com.google.errorprone</groupId>
+											<artifactId>error_prone_core</artifactId>
+											<version>${error-prone.version}</version>
 										</path>
 									</annotationProcessorPaths>
 								</configuration>
@@ -627,6 +723,7 @@
 								<excludeArtifact>playground</excludeArtifact>
 								<excludeArtifact>sample-kv-app</excludeArtifact>
 								<excludeArtifact>benchmarks</excludeArtifact>
+								<excludeArtifact>system-tests</excludeArtifact>
 							</excludeArtifacts>
 						</configuration>
 					</plugin>

@@ -206,10 +206,6 @@
 					<testExcludes>
 						<testExclude>${not.compiled}</testExclude>
 					</testExcludes>
-					<compilerArgs combine.children="append">
-						<!-- The starter has no classes: before it is packaged, its directory of them does not exist. -->
-						<arg>-Xlint:-path</arg>
-					</compilerArgs>
 					<annotationProcessorPaths>
 						<path>
 							<groupId>org.openjdk.jmh</groupId>
@@ -223,6 +219,21 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Spring Boot 4.0 does not manage the version of gRPC, and Maven reads every module. -->
+			<id>boot-4.0</id>
+			<dependencyManagement>
+				<dependencies>
+					<dependency>
+						<groupId>io.grpc</groupId>
+						<artifactId>grpc-bom</artifactId>
+						<version>1.84.1</version>
+						<type>pom</type>
+						<scope>import</scope>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
 		<profile>
 			<id>dbos</id>
 			<properties>

@@ -172,6 +172,11 @@
 			<artifactId>h2</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -200,6 +205,12 @@
 	<profiles>
 		<profile>
 			<!-- See the parent. -->
+			<id>boot-4.0</id>
+			<properties>
+				<skipTests>false</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<id>boot-4.1</id>
 			<properties>
 				<skipTests>false</skipTests>

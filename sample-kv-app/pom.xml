@@ -12,9 +12,7 @@
 	<description>The key-value store of the tutorial.</description>
 
 	<properties>
-		<parallel.classes>true</parallel.classes>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
-		<test.parallel>true</test.parallel>
 	</properties>
 
 	<dependencies>
@@ -45,13 +43,13 @@
 			<scope>runtime</scope>
 		</dependency>
 		<dependency>
-			<groupId>io.omnipaxos</groupId>
-			<artifactId>omnipaxos-test</artifactId>
-			<scope>test</scope>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>runtime</scope>
 		</dependency>
 		<dependency>
 			<groupId>io.omnipaxos</groupId>
-			<artifactId>playground</artifactId>
+			<artifactId>omnipaxos-test</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -59,36 +57,11 @@
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<dependency>
-			<groupId>org.seleniumhq.selenium</groupId>
-			<artifactId>selenium-chrome-driver</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.kubernetes</groupId>
-			<artifactId>client-java-api</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
 	</dependencies>
 
 	<build>
 		<finalName>sample-kv-app</finalName>
 		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-compiler-plugin</artifactId>
-				<configuration>
-					<compilerArgs combine.children="append">
-						<!-- The starter has no classes: before it is packaged, its directory of them does not exist. -->
-						<arg>-Xlint:-path</arg>
-					</compilerArgs>
-				</configuration>
-			</plugin>
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
@@ -100,122 +73,49 @@
 					</execution>
 				</executions>
 			</plugin>
-			<plugin>
-				<!-- The tests with real processes: they start the executable jar. -->
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-failsafe-plugin</artifactId>
-				<configuration>
-					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
-					<trimStackTrace>false</trimStackTrace>
-					<!-- Three classes at a time: most of them use the same cluster, one after the other. -->
-					<properties>
-						<configurationParameters>
-							junit.jupiter.execution.parallel.enabled = ${test.parallel}
-							junit.jupiter.execution.parallel.mode.default = same_thread
-							junit.jupiter.execution.parallel.mode.classes.default = concurrent
-							junit.jupiter.execution.parallel.config.strategy = fixed
-							junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-							junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
-							junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
-						</configurationParameters>
-					</properties>
-					<systemPropertyVariables>
-						<sample.jar>${project.build.directory}/${project.build.finalName}.jar</sample.jar>
-						<sample.work>${project.build.directory}/processes</sample.work>
-						<sample.repository>${settings.localRepository}</sample.repository>
-						<sample.reports>${project.build.directory}</sample.reports>
-					</systemPropertyVariables>
-				</configuration>
-				<executions>
-					<execution>
-						<goals>
-							<goal>integration-test</goal>
-							<goal>verify</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
 		</plugins>
 	</build>
 
 	<profiles>
 		<profile>
-			<!-- The rules of the project, which are tests of this module, read the classes of all others. -->
-			<id>last-module</id>
+			<!-- A jar of tests needs their dependencies, which a build without tests leaves out. -->
+			<id>with-tests</id>
 			<activation>
 				<property>
 					<name>!maven.test.skip</name>
 				</property>
 			</activation>
-			<dependencies>
-				<dependency>
-					<groupId>io.omnipaxos</groupId>
-					<artifactId>omnipaxos-simulation</artifactId>
-					<version>${project.version}</version>
-					<type>pom</type>
-					<scope>test</scope>
-					<exclusions>
-						<exclusion>
-							<groupId>*</groupId>
-							<artifactId>*</artifactId>
-						</exclusion>
-					</exclusions>
-				</dependency>
-				<dependency>
-					<groupId>io.omnipaxos</groupId>
-					<artifactId>omnipaxos-spring-boot-test</artifactId>
-					<version>${project.version}</version>
-					<type>pom</type>
-					<scope>test</scope>
-					<exclusions>
-						<exclusion>
-							<groupId>*</groupId>
-							<artifactId>*</artifactId>
-						</exclusion>
-					</exclusions>
-				</dependency>
-			</dependencies>
 			<build>
 				<plugins>
 					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<version>3.5.0</version>
+						<!-- For the system tests: the classes, which the executable jar hides, and the HTTP client of the tests. -->
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-jar-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>slowest-tests</id>
-								<phase>verify</phase>
+								<id>classes</id>
 								<goals>
-									<goal>exec</goal>
+									<goal>jar</goal>
 								</goals>
 								<configuration>
-									<skip>${skipTests}</skip>
-									<executable>${java.home}/bin/java</executable>
-									<arguments>
-										<argument>-cp</argument>
-										<argument>${project.build.testOutputDirectory}</argument>
-										<argument>io.omnipaxos.house.SlowestTestClasses</argument>
-										<argument>..</argument>
-										<argument>${maven.build.timestamp}</argument>
-									</arguments>
+									<classifier>classes</classifier>
+								</configuration>
+							</execution>
+							<execution>
+								<id>client</id>
+								<goals>
+									<goal>test-jar</goal>
+								</goals>
+								<configuration>
+									<includes>
+										<include>**/KvClient*.class</include>
+									</includes>
 								</configuration>
 							</execution>
 						</executions>
 					</plugin>
 				</plugins>
 			</build>
-		</profile>
-		<profile>
-			<id>faults</id>
-			<properties>
-				<test.parallel>false</test.parallel>
-			</properties>
-		</profile>
-		<profile>
-			<id>programs</id>
-			<properties>
-				<test.parallel>false</test.parallel>
-			</properties>
 		</profile>
 	</profiles>
 </project>

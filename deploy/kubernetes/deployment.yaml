@@ -1,22 +1,9 @@
-# Your application on five pods without volumes, for Kubernetes 1.30 or later. The first time:
-#   kubectl create secret generic shop --from-literal=secret="$(openssl rand -base64 32)"
+# Your application on three pods without volumes, for Kubernetes 1.30 or later. The logs are in its database, so they
+# are kept when all pods stop, and any number of replicas works. The first time:
+#   kubectl create secret generic shop-database --from-literal=url=jdbc:postgresql://db/shop \
+#     --from-literal=username=shop --from-literal=password=...
 #   kubectl apply -f deploy/kubernetes/deployment.yaml
 
-# Has the addresses of all pods, by which they find each other.
-apiVersion: v1
-kind: Service
-metadata:
-  name: shop-peers
-  labels: { app: shop }
-spec:
-  clusterIP: None
-  # A pod is ready only when it has found the others.
-  publishNotReadyAddresses: true
-  selector: { app: shop }
-  ports:
-    - name: http
-      port: 8080
----
 # For clients: the pods that are ready.
 apiVersion: v1
 kind: Service
@@ -47,8 +34,7 @@ metadata:
   name: shop
   labels: { app: shop }
 spec:
-  replicas: 5
-  # The log is in memory: a pod has it before another one stops.
+  replicas: 3
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -57,9 +43,9 @@ spec:
     metadata:
       labels: { app: shop }
     spec:
-      # A pod that stops hands its vote to another one first, and completes requests.
+      # A pod that stops completes its requests and steps first.
       terminationGracePeriodSeconds: 60
-      # If one machine fails, only one voter is lost.
+      # If one machine fails, the other pods continue.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -74,25 +60,30 @@ spec:
               containerPort: 8080
           env:
             - name: OMNIPAXOS_CLUSTER_DISCOVERY
-              value: "dns:shop-peers"
-            # As many as the replicas: then there is one cluster, even if all start at once.
-            - name: OMNIPAXOS_CLUSTER_FOUNDERS
-              value: "5"
-            - name: OMNIPAXOS_TRANSPORT_SECRET
+              value: "database"
+            # Remove this if Flyway or Liquibase creates the tables.
+            - name: OMNIPAXOS_STORAGE_JDBC_INITIALIZESCHEMA
+              value: "always"
+            - name: SPRING_DATASOURCE_URL
               valueFrom:
-                secretKeyRef:
-                  name: shop
-                  key: secret
+                secretKeyRef: { name: shop-database, key: url }
+            - name: SPRING_DATASOURCE_USERNAME
+              valueFrom:
+                secretKeyRef: { name: shop-database, key: username }
+            - name: SPRING_DATASOURCE_PASSWORD
+              valueFrom:
+                secretKeyRef: { name: shop-database, key: password }
             # /livez and /readyz, at the port for clients.
             - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ADDADDITIONALPATHS
               value: "true"
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: "readinessState,omniPaxos"
-          # The first pods wait for each other.
+          # A JVM may need some time to start.
           startupProbe:
             httpGet: { path: /livez, port: http }
             periodSeconds: 2
-            failureThreshold: 150
+            failureThreshold: 60
+          # Restarts a pod that has seen writes which the database has lost.
           livenessProbe:
             httpGet: { path: /livez, port: http }
             periodSeconds: 10

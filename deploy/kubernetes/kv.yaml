@@ -14,8 +14,10 @@ spec:
   publishNotReadyAddresses: true
   selector: { app: kv }
   ports:
-    - name: http
-      port: 8080
+    - name: peers
+      port: 7000
+      # Keeps the proxy of a mesh such as Istio out of the peer streams.
+      appProtocol: tcp
 ---
 # Where clients go: to the nodes that are ready.
 apiVersion: v1
@@ -79,6 +81,8 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+            - name: peers
+              containerPort: 7000
           env:
             # The pod kv-1 is node 1.
             - name: OMNIPAXOS_SERVER_PID
@@ -92,7 +96,10 @@ spec:
             - name: OMNIPAXOS_CLUSTER_JOIN
               value: "true"
             - name: OMNIPAXOS_PEERADDRESS
-              value: "http://kv-{pid}.kv:8080"
+              value: "http://kv-{pid}.kv:7000"
+            # Keeps peers apart from clients.
+            - name: OMNIPAXOS_TRANSPORT_PORT
+              value: "7000"
             - name: OMNIPAXOS_TRANSPORT_SECRET
               valueFrom:
                 secretKeyRef:

@@ -11,7 +11,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ if $labels.log }}Log {{ $labels.log }}{{ else }}The cluster{{ end }} decides nothing: most nodes have no healthy leader"
-          description: "Writes wait, and nothing is lost. See 'A majority is gone' in docs/troubleshooting.md."
+          description: "Writes wait. If the logs are in memory, don't restart the nodes that are left: they have the last copy. See 'A majority is gone' in docs/troubleshooting.md."
 
       - alert: OmniPaxosNodeDown
         expr: up{job="omnipaxos"} == 0
@@ -24,7 +24,7 @@ groups:
 
       - alert: OmniPaxosNodeUnhealthy
         # A node without a vote may be meant to have none, and a new log waits during an upgrade.
-        expr: omnipaxos_reason{code!~"storage-failed|log-failed|no-vote|new-log"} == 1
+        expr: omnipaxos_reason{code!~"storage-failed|log-failed|history-lost|no-vote|new-log"} == 1
         for: 1m
         labels:
           severity: warning
@@ -33,7 +33,7 @@ groups:
           description: "One more failure may stop a cluster of three. See the code in docs/troubleshooting.md."
 
       - alert: OmniPaxosReplicaFailed
-        expr: omnipaxos_reason{code=~"storage-failed|log-failed"} == 1
+        expr: omnipaxos_reason{code=~"storage-failed|log-failed|history-lost"} == 1
         labels:
           severity: critical
         annotations:
@@ -47,7 +47,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} can't send to node {{ $labels.peer }}"
-          description: "The health of {{ $labels.instance }} says why. See 'Health names a disconnected peer' in docs/troubleshooting.md."
+          description: "The health of {{ $labels.instance }} says why. See 'Health reports a disconnected peer' in docs/troubleshooting.md."
 
       - alert: OmniPaxosElections
         expr: max by (log) (increase(omnipaxos_elections_total[10m])) > 2
@@ -92,5 +92,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} works of durable methods: {{ $labels.state }}"
-          description: "They need an operator, or another service. See 'A work is stuck or has failed' in docs/troubleshooting.md."
+          summary: "{{ $value }} workflows of durable methods: {{ $labels.state }}"
+          description: "They need an operator, or another service. See 'A workflow is stuck or has failed' in docs/troubleshooting.md."

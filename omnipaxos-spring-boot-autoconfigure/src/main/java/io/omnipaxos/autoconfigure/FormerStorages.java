@@ -8,19 +8,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.core.storage.MemoryStorageFactory;
-import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.storage.file.FileNodeData;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +24,22 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
 
+import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.storage.file.FileNodeData;
+import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.jdbc.JdbcNodeData;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
+
 /**
  * Finds the existing logs of a node that would start with an empty storage: an additional
  * data source or a changed setting must not make it lose its data. Checks every place in
@@ -43,7 +50,7 @@ final class FormerStorages {
 	private static final Logger logger = LoggerFactory.getLogger(FormerStorages.class);
 
 	/** The storage, if a setting or the class path has selected it, and not a bean. */
-	private static final String CHOSEN = "omniPaxosStorageFactory";
+	static final String CHOSEN = "omniPaxosStorageFactory";
 
 	private static final String DATA_SOURCE = "spring.datasource";
 
@@ -65,29 +72,89 @@ final class FormerStorages {
 	/**
 	 * Checks that a node does not leave its logs behind.
 	 * @param storage storage that it will use
-	 * @param found whether its number is not in the settings. It may have been there
+	 * @param formation its mode. If the settings have no node ID, they may have had one
 	 * before
 	 * @throws LogsElsewhereException if that is empty, and its logs are in another
 	 */
-	void check(StorageFactory storage, NodeId node, boolean found) {
+	void check(StorageFactory storage, NodeId node, ClusterFormation formation) {
 		String cluster = this.properties.cluster().name();
-		if (this.beans.containsBean(CHOSEN) && this.properties.storage().type() != Type.MEMORY) {
+		ClusterMode mode = formation.mode();
+		if ((mode == ClusterMode.STATIC || mode == ClusterMode.NETWORK)
+				&& !storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
+			findShared(storage);
+		}
+		if (mode == ClusterMode.DATABASE) {
+			find(storage, (owner) -> true, (place, owner) -> "move them to the database, as docs/moving.md describes",
+					Stream.concat(places().stream(), sharedDirectory()).toList());
+		}
+		else if (mode == ClusterMode.NETWORK && !(storage instanceof MemoryStorageFactory)) {
+			// With a node ID, the default name was not that of the application.
+			find(storage, (owner) -> owner.cluster().equals(cluster) || owner.cluster().equals(formation.clusterName()),
+					(place, owner) -> place.directory() ? place.remedy() : withNodeId(owner));
+		}
+		else if (this.beans.containsBean(CHOSEN) && this.properties.storage().type() != Type.MEMORY) {
 			find(storage, (owner) -> owner.cluster().equals(cluster) && owner.node().equals(node),
 					(place, owner) -> place.remedy());
 		}
-		else if (found && !(storage instanceof MemoryStorageFactory)) {
-			find(storage, (owner) -> true,
-					(place, owner) -> "set 'omnipaxos.server.pid' to %s, and 'omnipaxos.cluster.name' to '%s'"
-						.formatted(owner.node().value(), owner.cluster()));
+		else if (mode != ClusterMode.STATIC && !(storage instanceof MemoryStorageFactory)) {
+			find(storage, (owner) -> true, (place, owner) -> withNodeId(owner));
 		}
+	}
+
+	private static String withNodeId(NodeIdentity owner) {
+		return "set 'omnipaxos.server.pid' to %s, and 'omnipaxos.cluster.name' to '%s'".formatted(owner.node().value(),
+				owner.cluster());
+	}
+
+	/** Looks for the logs that instances have shared in a database, and not moved. */
+	private void findShared(StorageFactory storage) {
+		String cluster = applicationName().cluster();
+		String id = "database-" + cluster;
+		if (isUsed(storage) || isGivenUp(id, storage)) {
+			return;
+		}
+		for (String name : this.beans.getBeanNamesForType(DataSource.class, false, false)) {
+			if (hasSharedLogs(name, cluster)) {
+				throw new LogsElsewhereException("the shared tables of the data source '%s'".formatted(name), id,
+						"set 'omnipaxos.cluster.discovery' to 'database', without a node ID or a storage type. Or move"
+								+ " them, as docs/moving.md describes");
+			}
+		}
+	}
+
+	private boolean hasSharedLogs(String dataSource, String cluster) {
+		try (SharedStorage tables = new JdbcSharedStorage(this.beans.getBean(dataSource, DataSource.class), cluster)) {
+			return tables.logs().values().stream().anyMatch((log) -> log.moved() == null && tables.isUsed(log));
+		}
+		catch (BeansException | StorageException ex) {
+			logger.debug("Can't look for shared logs in the data source {}", dataSource, ex);
+			return false;
+		}
+	}
+
+	private ApplicationName applicationName() {
+		return ApplicationName.of(this.properties.cluster().name(), this.environment, this.beans);
+	}
+
+	/** Returns the log of the instances on this machine, if there is one. */
+	private Stream<Place> sharedDirectory() {
+		return Stream.of(Path.of("data", "omnipaxos", applicationName().folder(), "log"))
+			.filter(Files::isDirectory)
+			.map((log) -> new Place("the directory " + log, "remove 'omnipaxos.cluster.discovery'", true,
+					() -> ownerIn(log, (path) -> new FileNodeData(path, null))));
 	}
 
 	private void find(StorageFactory storage, Predicate<NodeIdentity> own,
 			BiFunction<Place, NodeIdentity, String> remedy) {
+		find(storage, own, remedy, places());
+	}
+
+	private void find(StorageFactory storage, Predicate<NodeIdentity> own,
+			BiFunction<Place, NodeIdentity, String> remedy, List<Place> places) {
 		if (isUsed(storage)) {
 			return;
 		}
-		for (Place place : places()) {
+		for (Place place : places) {
 			NodeIdentity found = place.owner().get().orElse(null);
 			if (found != null && own.test(found) && !isGivenUp(found.storageId(), storage)) {
 				throw new LogsElsewhereException(place.name(), found.storageId(), remedy.apply(place, found));
@@ -116,14 +183,14 @@ final class FormerStorages {
 			places.add(new Place("the database of the data source '%s'".formatted(name),
 					"set 'omnipaxos.storage.type' to 'jdbc', and annotate that data source, and no other, with"
 							+ " @OmniPaxosDataSource",
-					() -> ownerInBean(name)));
+					false, () -> ownerInBean(name)));
 		}
 		String url = property(DATA_SOURCE + ".url");
 		if (url != null && connects) {
 			places.add(new Place("the database of 'spring.datasource.url'",
 					"set 'omnipaxos.storage.type' to 'jdbc', and make any other data source a"
 							+ " @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none for that" + " URL",
-					() -> ownerAt(url)));
+					false, () -> ownerAt(url)));
 		}
 		addDirectory(places, Type.FILE, "file", (path) -> new FileNodeData(path, null));
 		addDirectory(places, Type.ROCKSDB, "rocksdb", (path) -> new RocksDbNodeData(path, null));
@@ -133,7 +200,7 @@ final class FormerStorages {
 	private void addDirectory(List<Place> places, Type type, String name, Opening opening) {
 		String path = property("omnipaxos.storage.%s.path".formatted(name));
 		if (path != null && this.properties.storage().type() != type && Files.isDirectory(Path.of(path))) {
-			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name),
+			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name), true,
 					() -> ownerIn(Path.of(path), opening)));
 		}
 	}
@@ -182,9 +249,10 @@ final class FormerStorages {
 	 *
 	 * @param name description for messages
 	 * @param remedy how to let the node use it, as the end of a sentence
+	 * @param directory whether it is a directory, and not a database
 	 * @param owner finds the owner of the logs, if there are any
 	 */
-	private record Place(String name, String remedy, Supplier<Optional<NodeIdentity>> owner) {
+	private record Place(String name, String remedy, boolean directory, Supplier<Optional<NodeIdentity>> owner) {
 	}
 
 	/** Opens the storage of a node in a directory, without creating one. */

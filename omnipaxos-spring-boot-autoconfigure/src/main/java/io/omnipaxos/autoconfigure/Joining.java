@@ -52,8 +52,7 @@ final class Joining {
 	static void warnOfMissingVote(OmniPaxosNode node) {
 		ClusterConfig settings = node.config().cluster();
 		NodeId self = node.config().server().pid();
-		if (settings.nodes().contains(self) || !node.configuration().isSameAs(settings)
-				|| node.transport().objectionTo("") != null) {
+		if (settings.nodes().contains(self) || !node.configuration().isSameAs(settings) || node.hasFixedVoters()) {
 			return;
 		}
 		long only = settings.nodes().get(0).value();

@@ -26,7 +26,7 @@ final class LongestMessage {
 
 	/** Refuses limits that allow messages which exceed the largest possible frame. */
 	static void check(OmniPaxosProperties.Limits limits) {
-		long excess = FrameCodec.requiredFrameBytes(NodeConfigFactory.limits(limits)) - LONGEST_FRAME.toBytes();
+		long excess = FrameCodec.requiredFrameBytes(ServerConfigs.limits(limits)) - LONGEST_FRAME.toBytes();
 		if (excess > 0) {
 			Part largest = Stream.of(new Part("max-entry-size", limits.maxEntrySize(), 2),
 					new Part("max-undecided", limits.maxUndecided(), 1), new Part("max-piece", limits.maxPiece(), 1))

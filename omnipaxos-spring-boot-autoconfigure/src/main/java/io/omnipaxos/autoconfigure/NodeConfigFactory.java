@@ -3,10 +3,10 @@ package io.omnipaxos.autoconfigure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 
-import io.omnipaxos.autoconfigure.internal.FoundNode;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
-import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.FlexibleQuorum;
@@ -37,14 +37,12 @@ final class NodeConfigFactory {
 
 	private final Environment environment;
 
-	NodeConfigFactory(OmniPaxosProperties properties, Environment environment) {
+	private final Function<NodeId, ServerConfig> servers;
+
+	NodeConfigFactory(OmniPaxosProperties properties, Environment environment, Function<NodeId, ServerConfig> servers) {
 		this.properties = properties;
 		this.environment = environment;
-	}
-
-	/** Makes the configuration of a node that the settings do not name. */
-	OmniPaxosConfig create(FoundNode found) {
-		return new OmniPaxosConfig(found.nodes(), server(found.self()));
+		this.servers = servers;
 	}
 
 	OmniPaxosConfig create() {
@@ -60,7 +58,7 @@ final class NodeConfigFactory {
 							.formatted(file));
 			}
 		}
-		OmniPaxosConfig config = OmniPaxosConfig.fromToml(file, this::server);
+		OmniPaxosConfig config = OmniPaxosConfig.fromToml(file, this.servers);
 		ServerConfig server = config.server();
 		checkTicks(file, "election_tick_timeout", server.electionTickTimeout());
 		checkTicks(file, "resend_message_tick_timeout", server.resendMessageTickTimeout());
@@ -78,6 +76,18 @@ final class NodeConfigFactory {
 	}
 
 	private OmniPaxosConfig fromProperties(@Nullable Long pid) {
+		if (pid == null && ClusterMode.of(this.environment) == ClusterMode.DATABASE) {
+			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,
+					this.properties.cluster().discovery(),
+					"needs a single data source, or one with @Primary or @OmniPaxosDataSource. Add"
+							+ " spring-boot-starter-jdbc and the driver of the database, and set 'spring.datasource.url'");
+		}
+		if (pid == null && ClusterMode.of(this.environment) == ClusterMode.NETWORK) {
+			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,
+					this.properties.cluster().discovery(),
+					"needs the servlet container of the application, such as that of spring-boot-starter-webmvc. Only"
+							+ " 'database' and 'directory' work without one");
+		}
 		if (pid == null) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.server.pid", null,
 					"must be set to the pid of this server");
@@ -95,23 +105,7 @@ final class NodeConfigFactory {
 						+ " such as 1,2,3, and set 'omnipaxos.server.pid=${HOSTNAME}'", cluster.nodes().get(0));
 		}
 		return new OmniPaxosConfig(cluster(cluster.configurationId(), cluster.nodes(), cluster.flexibleQuorum()),
-				server(new NodeId(pid)));
-	}
-
-	private ServerConfig server(NodeId pid) {
-		return ServerConfig.of(pid)
-			.withElectionTickTimeout(ticks(this.properties.electionTimeout()))
-			.withResendMessageTickTimeout(ticks(this.properties.resendTimeout()))
-			.withFlushBatchTickTimeout(ticks(this.properties.flushTimeout()))
-			.withBufferSize(this.properties.bufferSize())
-			.withBatchSize(this.properties.batchSize())
-			.withLeaderPriority(this.properties.server().leaderPriority())
-			.withLimits(limits(this.properties.limits()));
-	}
-
-	private int ticks(Duration time) {
-		long tick = this.properties.tickInterval().toNanos();
-		return Math.toIntExact((time.toNanos() + tick - 1) / tick);
+				this.servers.apply(new NodeId(pid)));
 	}
 
 	/**
@@ -122,12 +116,6 @@ final class NodeConfigFactory {
 			OmniPaxosProperties.Cluster.@Nullable FlexibleQuorum quorum) {
 		return new ClusterConfig(configurationId, pids.stream().map(NodeId::new).toList(),
 				(quorum != null) ? new FlexibleQuorum(quorum.readQuorumSize(), quorum.writeQuorumSize()) : null);
-	}
-
-	static Limits limits(OmniPaxosProperties.Limits limits) {
-		return new Limits((int) limits.maxEntrySize().toBytes(), limits.maxPending().toBytes(),
-				limits.maxUndecided().toBytes(), (int) limits.maxPiece().toBytes(), limits.window().toBytes(),
-				limits.cache().toBytes());
 	}
 
 }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.EntryType;
-import io.omnipaxos.node.lock.ClusterLocks;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
@@ -21,8 +20,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 record NodeLogs(List<EntryType<?>> types) {
 
 	/** Logs that are added to the node because a bean needs them. */
-	private static final List<String> LATER = List.of(ClusterLocks.log().name(), "omnipaxos.metadata",
-			"omnipaxos.work");
+	private static final List<String> LATER = List.of("omnipaxos.locks", "omnipaxos.metadata", "omnipaxos.work");
 
 	NodeLogs {
 		Set<String> names = new LinkedHashSet<>();

@@ -1,16 +1,16 @@
 package io.omnipaxos.autoconfigure;
 
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 
-import javax.sql.DataSource;
-
-import io.omnipaxos.autoconfigure.internal.ClusterSearch;
-import io.omnipaxos.autoconfigure.internal.FoundNode;
+import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.autoconfigure.internal.settings.SettingsCheck;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
@@ -19,10 +19,8 @@ import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -37,6 +35,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -58,45 +57,35 @@ public final class OmniPaxosAutoConfiguration {
 	 */
 	public static final int LIFECYCLE_PHASE = OmniPaxosLifecycle.PHASE;
 
-	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosAutoConfiguration.class);
-
 	@Bean
 	static ConfigurationPropertiesBindHandlerAdvisor omniPaxosTypedSettings() {
 		return TypedSettings::new;
 	}
 
 	@Bean
+	static SettingsCheck omniPaxosSettingsCheck(ConfigurableEnvironment environment) {
+		return new SettingsCheck(environment);
+	}
+
+	/** Also if the auto-configuration of another mode is excluded, or backs off. */
+	@Bean
 	@ConditionalOnMissingBean
-	OmniPaxosConfig omniPaxosConfig(OmniPaxosProperties properties, Environment environment,
-			ObjectProvider<FoundNode> found) {
-		NodeConfigFactory factory = new NodeConfigFactory(properties, environment);
-		return found.stream().findFirst().map(factory::create).orElseGet(factory::create);
+	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties, Environment environment,
+			ListableBeanFactory beans) {
+		return new StaticFormation(properties, environment, beans);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	OmniPaxosConfig omniPaxosConfig(ClusterFormation formation, OmniPaxosProperties properties) {
+		return formation.config(new ServerConfigs(properties)::of);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(StorageFactory.class)
 	@ConditionalOnProperty(name = "omnipaxos.storage.type", havingValue = "memory", matchIfMissing = true)
-	MemoryStorageFactory omniPaxosStorageFactory(OmniPaxosProperties properties, OmniPaxosConfig config,
-			ListableBeanFactory beans) {
-		if (config.cluster().nodes().size() > 1) {
-			logger.warn("The logs are kept in memory only. If this node restarts, it loses them and its votes, and"
-					+ " decided entries can be lost. {}", remedy(properties.storage().type(), beans));
-		}
-		return new MemoryStorageFactory(UUID.randomUUID().toString(), System.currentTimeMillis(),
-				properties.storage().memory().maxBytes());
-	}
-
-	private static String remedy(OmniPaxosProperties.Storage.@Nullable Type asked, ListableBeanFactory beans) {
-		if (asked != null) {
-			return "Set 'omnipaxos.storage.type' to another kind";
-		}
-		List<String> dataSources = List.of(beans.getBeanNamesForType(DataSource.class, true, false));
-		if (dataSources.size() < 2) {
-			return "Add a data source, or set 'omnipaxos.storage.type'";
-		}
-		return ("There are several data sources, %s. Annotate the one for the logs with @OmniPaxosDataSource,"
-				+ " or set 'omnipaxos.storage.type'")
-			.formatted(dataSources);
+	MemoryStorageFactory omniPaxosStorageFactory(OmniPaxosProperties properties) {
+		return MemoryStorages.create(properties.storage().memory().maxBytes());
 	}
 
 	@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
@@ -116,16 +105,15 @@ public final class OmniPaxosAutoConfiguration {
 			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<EntryType<?>> logs,
 			ObjectProvider<StateType<?>> states, ObjectProvider<NodeListener> listeners,
 			OmniPaxosListenerProperties following, OmniPaxosRequestProperties requests, ListableBeanFactory beans,
-			Environment environment, ObjectProvider<FoundNode> found, ObjectProvider<ClusterSearch> search) {
+			Environment environment, ClusterFormation formation) {
 		List<NodeId> peers = config.cluster().peersOf(config.server().pid());
 		if (!peers.isEmpty() && transport.getIfAvailable() == null) {
 			throw new MissingTransportException(peers);
 		}
 		StorageFactory logStorage = storage.getIfAvailable(() -> noStorage(properties));
-		new FormerStorages(beans, environment, properties).check(logStorage, config.server().pid(),
-				found.stream().findFirst().isPresent());
+		new FormerStorages(beans, environment, properties).check(logStorage, config.server().pid(), formation);
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
-			.clusterName(found.stream().findFirst().map(FoundNode::cluster).orElse(properties.cluster().name()))
+			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
 			.handOverTimeout(properties.shutdown().handOverTimeout())
 			.scheduler(scheduler)
@@ -143,8 +131,10 @@ public final class OmniPaxosAutoConfiguration {
 			builder.snapshotEvery(snapshotEvery);
 		}
 		listeners.orderedStream().forEach(builder::listener);
-		search.ifAvailable((one) -> one.settings().accept(builder));
-		return builder.build();
+		formation.customize(builder);
+		OmniPaxosNode node = builder.build();
+		new DataReport(formation, logStorage).starting(node, properties.storage().type() == Type.MEMORY);
+		return node;
 	}
 
 	private static List<EntryType<?>> types(ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states) {
@@ -163,11 +153,10 @@ public final class OmniPaxosAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	OmniPaxosLifecycle omniPaxosLifecycle(OmniPaxosNode node, ObjectProvider<StorageFactory> storage,
-			OmniPaxosProperties properties, ConfigurableApplicationContext context,
-			ObjectProvider<ClusterSearch> search) {
-		Joining joining = properties.cluster().join() ? new Joining(node, storage.getObject()) : null;
-		return new OmniPaxosLifecycle(node, properties.shutdown().handOverTimeout(), joining, search.getIfAvailable(),
-				context::isClosed);
+			OmniPaxosProperties properties, ConfigurableApplicationContext context, ClusterFormation formation) {
+		Runnable warnIfLast = () -> storage.ifUnique((used) -> new DataReport(formation, used).stopping(node));
+		return new OmniPaxosLifecycle(node, formation, properties.shutdown().handOverTimeout(), context::isClosed,
+				warnIfLast);
 	}
 
 	@Bean
@@ -176,6 +165,13 @@ public final class OmniPaxosAutoConfiguration {
 	NodeEnd omniPaxosNodeEnd(OmniPaxosNode node, OmniPaxosProperties properties,
 			ConfigurableApplicationContext context) {
 		return new NodeEnd(node, properties.shutdown().handOverTimeout(), context);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node,
+			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<Replicated<?>> states) {
+		return new ProgressWatch(node, scheduler, states.stream().toList());
 	}
 
 }

@@ -4,16 +4,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-import io.omnipaxos.autoconfigure.internal.ClusterSearch;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +24,7 @@ import org.springframework.context.SmartLifecycle;
  * <p>
  * A node is stopped once, with the application. If the context is only stopped, and may
  * be started again, the node keeps running, with its logs and their listeners. Peers
- * can't reach it meanwhile, so it leaves the leadership to them.
+ * can't reach it meanwhile, so it leaves the leadership to them, and its vote if it can.
  */
 final class OmniPaxosLifecycle implements SmartLifecycle {
 
@@ -45,9 +43,9 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 
 	private final BooleanSupplier closing;
 
-	private final @Nullable Joining joining;
+	private final ClusterFormation formation;
 
-	private final @Nullable ClusterSearch search;
+	private final Runnable left;
 
 	private volatile boolean begun;
 
@@ -55,18 +53,16 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 
 	/**
 	 * Creates the lifecycle of a node.
-	 * @param joining adds a new node to the members, or {@code null} if an operator does
-	 * that
-	 * @param search finds the cluster, or {@code null} if the settings name it
 	 * @param closing returns whether the application is closed, and not only stopped
+	 * @param left runs when the node has left its cluster
 	 */
-	OmniPaxosLifecycle(OmniPaxosNode node, Duration handOverTimeout, @Nullable Joining joining,
-			@Nullable ClusterSearch search, BooleanSupplier closing) {
-		this.search = search;
-		this.joining = joining;
+	OmniPaxosLifecycle(OmniPaxosNode node, ClusterFormation formation, Duration handOverTimeout,
+			BooleanSupplier closing, Runnable left) {
 		this.node = node;
+		this.formation = formation;
 		this.handOverTimeout = handOverTimeout;
 		this.closing = closing;
+		this.left = left;
 	}
 
 	@Override
@@ -80,75 +76,48 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 						"This node has no log: annotate a type of the application with @ReplicatedEntry or @ReplicatedState,"
 								+ " or define a bean of type EntryType or StateType");
 			}
-			if (this.search != null) {
-				find(this.search);
-			}
-			else {
-				this.node.start();
-			}
+			this.formation.start(this.node);
 			this.begun = true;
-			if (this.joining != null) {
-				this.joining.begin();
-			}
-			else if (this.search == null) {
-				Joining.warnOfMissingVote(this.node);
-			}
 		}
 		this.running = true;
-	}
-
-	/**
-	 * Waits without a timeout: this is how Spring recognises that the application can be
-	 * stopped meanwhile.
-	 */
-	private void find(ClusterSearch cluster) {
-		try {
-			cluster.start().apply(this.node).get();
-		}
-		catch (ExecutionException ex) {
-			throw new IllegalStateException("This node can't start in its cluster", ex.getCause());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IllegalStateException("The application was stopped before it found its cluster", ex);
-		}
 	}
 
 	@Override
 	public void stop() {
 		this.running = false;
-		boolean forGood = this.closing.getAsBoolean();
-		if (forGood && this.joining != null) {
-			this.joining.end();
-		}
-		if (forGood && this.node.isOwnThread()) {
-			// The node can't hand over while this blocks its thread.
-			this.node.stop(this.handOverTimeout);
-		}
-		else {
-			if (forGood && this.search != null) {
-				await(this.node.handOverVote(), this.search.voteTimeout(), "vote");
+		if (this.closing.getAsBoolean()) {
+			CompletableFuture<Void> leaving = this.formation.leave(this.node);
+			if (this.node.isOwnThread()) {
+				// The node can't hand over while this blocks its thread.
+				this.left.run();
+				this.node.stop(this.handOverTimeout);
+				return;
 			}
-			if (!this.node.config().cluster().peersOf(self()).isEmpty()) {
-				leaveTheLead();
-			}
+			await(leaving, "vote");
+			this.left.run();
+		}
+		else if (!this.node.isOwnThread()) {
+			await(this.formation.suspend(this.node), "vote");
+		}
+		if (!this.node.config().cluster().peersOf(self()).isEmpty()) {
+			leaveTheLead();
 		}
 	}
 
 	private void leaveTheLead() {
 		boolean leads = this.node.logs().stream().map(ReplicatedLog::status).anyMatch(OmniPaxosLifecycle::leadsOthers);
-		CompletableFuture<Void> left = this.node.drain(self());
+		CompletableFuture<Void> drained = this.node.drain(self());
 		if (leads) {
-			await(left, this.handOverTimeout, "lead");
+			await(drained.copy().orTimeout(this.handOverTimeout.toMillis(), TimeUnit.MILLISECONDS), "lead");
 		}
 	}
 
-	private static void await(CompletableFuture<Void> done, Duration timeout, String role) {
+	private static void await(CompletableFuture<Void> done, String role) {
 		try {
-			done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+			done.get();
 		}
-		catch (TimeoutException | ExecutionException ex) {
-			logger.info("The application stops, and this node may still {}: {}", role, ex.toString());
+		catch (ExecutionException ex) {
+			logger.info("The application stops, and this node may still {}: {}", role, String.valueOf(ex.getCause()));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -156,7 +125,7 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 	}
 
 	private static boolean leadsOthers(ReplicaStatus status) {
-		return status.role().leads() && status.connectivity().prepareQuorum();
+		return status.role().leads() && status.connectivity().prepareQuorum() && !status.peers().isEmpty();
 	}
 
 	private NodeId self() {

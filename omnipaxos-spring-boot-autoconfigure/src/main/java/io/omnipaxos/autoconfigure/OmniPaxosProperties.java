@@ -24,8 +24,8 @@ import org.springframework.util.unit.DataSize;
  * properties for the initial nodes, quorums, server, timeouts and batches.
  * @param cluster Cluster that this node belongs to.
  * @param server Server that this node is.
- * @param peers Address of the web server of each peer, by node number. With the context
- * path, if there is one.
+ * @param peers Address of the web server of each peer, by node ID. With the context path,
+ * if there is one.
  * @param tickInterval Interval of the protocol's clock. Timeouts are rounded up to
  * multiples of it.
  * @param electionTimeout Interval of the heartbeats between nodes. A leader that fails is
@@ -40,7 +40,7 @@ import org.springframework.util.unit.DataSize;
  * @param storage Where the logs are kept.
  * @param shutdown How the node stops.
  * @param peerAddress Address pattern for peers that omnipaxos.peers does not list. {pid}
- * is replaced by the node's number.
+ * is replaced by the node's ID.
  * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos")
@@ -113,20 +113,22 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * Cluster that a node belongs to.
 	 *
 	 * @param name Name of the cluster, the same on every node. Nodes refuse connections
-	 * from another cluster.
+	 * from another cluster. Without a node ID, the default is spring.application.name if
+	 * that is set.
 	 * @param configurationId Number of the configuration, the same on every node.
 	 * Increase it only when you end a configuration.
-	 * @param nodes Number of each initial node, such as 1,2,3, and not how many there
-	 * are. Other nodes have no vote until you add them.
+	 * @param nodes IDs of the initial nodes, such as 1,2,3, and not how many there are.
+	 * Other nodes have no vote until you add them.
 	 * @param flexibleQuorum Sizes of the quorums where majorities are not wanted.
 	 * @param begunIn Configuration in which a log started, by name of the log. Needed
 	 * only for logs that are added after a configuration was ended.
 	 * @param join Whether a new node becomes a member automatically. By default, it has
 	 * no vote until you add it.
-	 * @param discovery How instances without a number find each other: dns:shop-peers for
-	 * all addresses of a host name, service:shop for a registry of Spring Cloud, a list
-	 * of addresses such as kv-1:8080,kv-2:8080, or directory for those on one machine. By
-	 * default, directory, except in containers.
+	 * @param discovery How instances without a node ID find each other: database for
+	 * tables in the database of the application, dns:shop-peers for all addresses of a
+	 * host name, service:shop for a registry of Spring Cloud, a list of addresses such as
+	 * kv-1:8080,kv-2:8080, or directory for those on one machine. By default, directory,
+	 * except in containers.
 	 */
 	public record Cluster(@DefaultValue("omnipaxos") String name, @DefaultValue("1") int configurationId,
 			@DefaultValue List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
@@ -196,8 +198,8 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	/**
 	 * Server that a node is.
 	 *
-	 * @param pid Number of this node. Enables OmniPaxos. Never give it to another node.
-	 * May be a host or pod name that ends with the number, such as kv-1.
+	 * @param pid ID of this node in a cluster with fixed members. Never reuse it for
+	 * another node. May be a host or pod name that ends with the ID, such as kv-1.
 	 * @param leaderPriority Priority of this node in elections. A higher one is
 	 * preferred.
 	 */
@@ -219,9 +221,9 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	/**
 	 * Bounds of everything that could grow.
 	 *
-	 * @param maxEntrySize Maximum size of an entry, as its codec writes it. The same on
-	 * every node: a leader with a lower limit blocks longer entries, and what their node
-	 * appends after them.
+	 * @param maxEntrySize Maximum size of an entry, as its codec writes it. Must be the
+	 * same on every node. If the limit of the leader is lower, a larger entry is not
+	 * accepted, and blocks later appends from the same node.
 	 * @param maxPending Maximum size of undecided entries that were appended on this
 	 * node. More appends are refused.
 	 * @param maxUndecided Maximum size of undecided entries of a leader. More entries
@@ -256,14 +258,15 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	/**
 	 * Where the logs are kept.
 	 *
-	 * @param type Type of storage: file, jdbc, rocksdb or memory. By default, jdbc if the
-	 * application has a single or primary data source, or one for the logs. Otherwise,
-	 * memory.
+	 * @param type Type of storage: file, jdbc, rocksdb or memory. With a node ID, the
+	 * default is jdbc if the application has a single or primary data source, or one for
+	 * the logs, and otherwise memory. With discovery on a network, it is memory.
 	 * @param snapshotEvery Number of entries between two snapshots of a log that has a
 	 * snapshotter. By default, only replicated states take snapshots automatically.
 	 * @param memory Logs in memory.
-	 * @param givenUp IDs of storages that this node has given up. Otherwise, it does not
-	 * start with an empty storage while the application still names one with its logs.
+	 * @param givenUp IDs of old storages to ignore. A node refuses to start with an empty
+	 * storage while another configured storage holds its logs, unless the ID of that
+	 * storage is listed here.
 	 */
 	public record Storage(@Nullable Type type, @Nullable Long snapshotEvery, @DefaultValue Memory memory,
 			@DefaultValue List<String> givenUp) {
@@ -322,7 +325,8 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	/**
 	 * How the node stops.
 	 *
-	 * @param handOverTimeout Maximum time to hand over the lead when this node stops.
+	 * @param handOverTimeout Maximum time to hand over the leadership when this node
+	 * stops.
 	 * @param voteTimeout Maximum time to wait for another instance to vote when this one
 	 * stops. Only for instances that find each other over the network.
 	 */

@@ -1,7 +1,5 @@
 package io.omnipaxos.autoconfigure;
 
-import io.omnipaxos.autoconfigure.internal.OnNumberedNodeCondition;
-
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Conditional;
@@ -16,8 +14,13 @@ class OnNamedNodeCondition extends AnyNestedCondition {
 		super(ConfigurationPhase.REGISTER_BEAN);
 	}
 
-	@Conditional(OnNumberedNodeCondition.class)
-	static class ByNumber {
+	@ConditionalOnProperty("omnipaxos.server.pid")
+	static class ByPid {
+
+	}
+
+	@ConditionalOnProperty("omnipaxos.config-file")
+	static class ByConfigFile {
 
 	}
 

@@ -57,7 +57,7 @@ public final class StorageDirectory {
 	/** Explains the problem if a directory is set, but not the type. */
 	public static InvalidConfigurationPropertyValueException withoutType(String type) {
 		return new InvalidConfigurationPropertyValueException(TYPE, null,
-				"must be '%s'to store the logs in the directory of '%s', or another type of storage".formatted(type,
+				"must be '%s' to store the logs in the directory of '%s', or another type of storage".formatted(type,
 						property(type)));
 	}
 

@@ -6,13 +6,14 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
-import io.omnipaxos.autoconfigure.internal.FoundNode;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.ApplicationName.Origin;
+import io.omnipaxos.autoconfigure.internal.directory.DirectoryFormation;
+import io.omnipaxos.autoconfigure.internal.directory.SharedDirectory;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
-import io.omnipaxos.core.model.ClusterConfig;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.storage.file.FileStorageFactory;
+import io.omnipaxos.core.storage.StorageFactory;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -139,12 +140,11 @@ class FormerStoragesTests {
 	@Test
 	void anApplicationWhoseNumberWasRemoved() {
 		appendOne(this.release);
-		NodeId self = new NodeId(1);
+		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
+				"omnipaxos");
 		assertThatItIsRefused(
-				this.release
-					.withBean(FoundNode.class, () -> new FoundNode("shop", self, ClusterConfig.of(1, self.value())))
-					.withBean(FileStorageFactory.class,
-							() -> new FileStorageFactory(this.directory.resolve("log"), "shop", self)),
+				this.release.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+					.withUserConfiguration(StorageOfTheFormation.class),
 				"the database of the data source 'dataSource'");
 	}
 
@@ -202,6 +202,16 @@ class FormerStoragesTests {
 		@OmniPaxosDataSource
 		DataSource logs(@Value("${directory}") String directory) {
 			return h2(directory + "/logs");
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class StorageOfTheFormation {
+
+		@Bean
+		StorageFactory storage(DirectoryFormation formation) {
+			return formation.storage();
 		}
 
 	}

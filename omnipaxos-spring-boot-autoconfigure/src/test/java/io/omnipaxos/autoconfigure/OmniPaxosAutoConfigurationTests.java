@@ -66,24 +66,10 @@ class OmniPaxosAutoConfigurationTests {
 	}
 
 	@Test
-	void saysNothingAboutMemoryInAClusterOfOne(CapturedOutput output) {
-		this.alone.run((context) -> assertThat(output).doesNotContain("in memory only"));
-	}
-
-	@Test
-	void warnsOfMemoryInAClusterOfSeveral(CapturedOutput output) {
-		this.alone.withPropertyValues("omnipaxos.cluster.nodes=1,2,3")
-			.withBean(Transport.class, () -> new LocalNetwork().transport())
-			.run((context) -> assertThat(output).contains("kept in memory only"));
-	}
-
-	@Test
 	void saysWhatToDoInsteadOfKeepingTheLogsInMemory(CapturedOutput output) {
 		ApplicationContextRunner several = this.alone.withPropertyValues("omnipaxos.cluster.nodes=1,2,3")
 			.withBean(Transport.class, () -> new LocalNetwork().transport());
 		several.run((context) -> assertThat(output).contains("Add a data source, or set 'omnipaxos.storage.type'"));
-		several.withPropertyValues("omnipaxos.storage.type=memory")
-			.run((context) -> assertThat(output).contains("Set 'omnipaxos.storage.type' to another kind"));
 		several.withBean("orders", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
 			.withBean("logs", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
 			.run((context) -> assertThat(output).contains("There are several data sources, [orders, logs]",

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +14,7 @@ import io.omnipaxos.benchmarks.system.SystemKind;
 import joptsimple.OptionParser;
 import joptsimple.OptionSet;
 import joptsimple.OptionSpec;
+import joptsimple.util.EnumConverter;
 
 /** The command line options. */
 final class BenchmarkOptions {
@@ -21,17 +23,26 @@ final class BenchmarkOptions {
 
 	private static final OptionSpec<String> SYSTEMS = PARSER
 		.accepts("systems",
-				"Systems to measure, in this order: "
+				"Systems to measure, in this order; by default all that suit the other options: "
 						+ Arrays.stream(SystemKind.values()).map(SystemKind::option).collect(Collectors.joining(", ")))
 		.withRequiredArg()
-		.withValuesSeparatedBy(',')
-		.defaultsTo(Arrays.stream(SystemKind.values()).map(SystemKind::option).toArray(String[]::new));
+		.withValuesSeparatedBy(',');
 
-	private static final OptionSpec<Integer> OUTSTANDING = PARSER.accepts("outstanding", "Concurrent appends")
+	private static final OptionSpec<Integer> OUTSTANDING = numbers("outstanding", "Concurrent appends", 1, 64, 1024);
+
+	private static final OptionSpec<Operation> OPERATIONS = PARSER
+		.accepts("operations", "What to measure: write, read (linearizable), or both")
 		.withRequiredArg()
-		.ofType(Integer.class)
+		.withValuesConvertedBy(new EnumConverter<>(Operation.class) {
+		})
 		.withValuesSeparatedBy(',')
-		.defaultsTo(1, 64, 1024);
+		.defaultsTo(Operation.WRITE);
+
+	private static final OptionSpec<Void> ALL_NODES = PARSER.accepts("all-nodes",
+			"Spread the load over all nodes, instead of giving it to the leader");
+
+	private static final OptionSpec<Integer> DELAY = number("delay",
+			"Milliseconds by which messages between nodes are delayed, each way", 0);
 
 	private static final OptionSpec<Integer> SECONDS = number("seconds", "Seconds to measure", 10);
 
@@ -46,6 +57,12 @@ final class BenchmarkOptions {
 	private static final OptionSpec<Integer> ENTRY_BYTES = number("entry-bytes", "Size of an entry in bytes", 128);
 
 	private static final OptionSpec<Integer> NODES = number("nodes", "Nodes of each cluster", 3);
+
+	private static final OptionSpec<Integer> INSTANCES = numbers("instances",
+			"Instances of omnipaxos-database, which share the concurrent appends", 1, 3, 10);
+
+	private static final OptionSpec<Integer> COMMIT_DELAYS = numbers("commit-delays",
+			"Milliseconds by which the database of omnipaxos-database and plain-inserts delays its flushes", 0, 5);
 
 	private static final OptionSpec<String> DIRECTORY = PARSER
 		.accepts("directory", "Directory for the nodes' data, on the disk to be measured")
@@ -74,8 +91,25 @@ final class BenchmarkOptions {
 
 	static BenchmarkOptions parse(String[] args) {
 		BenchmarkOptions options = new BenchmarkOptions(PARSER.parse(args));
-		options.systems();
+		if (options.delay().isNegative()) {
+			throw new IllegalArgumentException("--delay must not be negative");
+		}
+		for (SystemKind kind : options.systems()) {
+			if (!options.suit(kind)) {
+				throw new IllegalArgumentException("%s is not set up for these options. Use one of %s"
+					.formatted(kind.option(), options.suitable().stream().map(SystemKind::option).toList()));
+			}
+		}
 		return options;
+	}
+
+	private boolean suit(SystemKind kind) {
+		return (kind.servesAtAllNodes() || (!isAtAllNodes() && delay().isZero()))
+				&& (kind.reads() || !operations().contains(Operation.READ));
+	}
+
+	private List<SystemKind> suitable() {
+		return Arrays.stream(SystemKind.values()).filter(this::suit).toList();
 	}
 
 	static String help() {
@@ -93,12 +127,33 @@ final class BenchmarkOptions {
 		return PARSER.accepts(name, description).withRequiredArg().ofType(Integer.class).defaultsTo(byDefault);
 	}
 
+	private static OptionSpec<Integer> numbers(String name, String description, Integer... byDefault) {
+		return PARSER.accepts(name, description)
+			.withRequiredArg()
+			.ofType(Integer.class)
+			.withValuesSeparatedBy(',')
+			.defaultsTo(byDefault);
+	}
+
 	boolean isHelpWanted() {
 		return this.set.has(HELP);
 	}
 
 	List<SystemKind> systems() {
-		return this.set.valuesOf(SYSTEMS).stream().map(SystemKind::of).toList();
+		return this.set.has(SYSTEMS) ? this.set.valuesOf(SYSTEMS).stream().map(SystemKind::of).toList() : suitable();
+	}
+
+	List<Operation> operations() {
+		return this.set.valuesOf(OPERATIONS);
+	}
+
+	boolean isAtAllNodes() {
+		return this.set.has(ALL_NODES);
+	}
+
+	/** Returns the time that a message takes from one node to another. */
+	Duration delay() {
+		return Duration.ofMillis(this.set.valueOf(DELAY));
 	}
 
 	List<Integer> outstanding() {
@@ -127,6 +182,15 @@ final class BenchmarkOptions {
 
 	int nodes() {
 		return this.set.valueOf(NODES);
+	}
+
+	List<Integer> instances() {
+		return this.set.valuesOf(INSTANCES);
+	}
+
+	/** Returns the delays of commits, in milliseconds. */
+	List<Integer> commitDelays() {
+		return this.set.valuesOf(COMMIT_DELAYS);
 	}
 
 	Path directory() {

@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalDouble;
-import java.util.OptionalLong;
 
 import io.omnipaxos.benchmarks.system.SystemKind;
 import joptsimple.OptionException;
@@ -19,8 +16,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Appends to clusters of three processes, one system after the other, in several rounds,
- * and prints a table. The load is generated in the leader's process.
+ * Loads clusters of three processes, one system after the other, in several rounds, and
+ * prints a table. The load is generated in the processes of the nodes. Systems that share
+ * a database get a second table, from {@link DatabaseBenchmark}.
  */
 public final class ClusterBenchmark {
 
@@ -44,11 +42,15 @@ public final class ClusterBenchmark {
 				System.out.println(BenchmarkOptions.help());
 				return;
 			}
-			List<Measurement> measurements = new ClusterBenchmark(options).run();
-			ResultTable table = new ResultTable(measurements);
-			System.out.println(table.markdown());
-			if (options.isWantedByThread()) {
-				System.out.println(table.threads());
+			if (!options.systems().stream().allMatch((kind) -> kind.sharesDatabase() && kind.isAvailable())) {
+				ResultTable table = new ResultTable(new ClusterBenchmark(options).run());
+				System.out.println(table.markdown());
+				if (options.isWantedByThread()) {
+					System.out.println(table.threads());
+				}
+			}
+			if (options.systems().stream().anyMatch((kind) -> kind.sharesDatabase() && kind.isAvailable())) {
+				System.out.println(new DatabaseBenchmark(options).run().markdown());
 			}
 		}
 		catch (OptionException | IllegalArgumentException ex) {
@@ -58,16 +60,16 @@ public final class ClusterBenchmark {
 		}
 	}
 
-	/** Measures all systems in all rounds. */
+	/** Measures all systems with a leader, in all rounds. */
 	List<Measurement> run() throws IOException, InterruptedException {
 		List<Measurement> measurements = new ArrayList<>();
 		for (int round = 1; round <= this.options.rounds(); round++) {
 			for (SystemKind kind : this.options.systems()) {
-				if (kind.isAvailable()) {
-					measure(kind, round, measurements);
-				}
-				else {
+				if (!kind.isAvailable()) {
 					System.err.printf("%s is not installed here%n", kind.title());
+				}
+				else if (!kind.sharesDatabase()) {
+					measure(kind, round, measurements);
 				}
 			}
 		}
@@ -79,20 +81,24 @@ public final class ClusterBenchmark {
 			throws IOException, InterruptedException {
 		Path directory = Files.createTempDirectory(this.options.directory(), kind.option() + "-");
 		List<String> jvmOptions = this.options.jvmOptions(directory);
-		try (ClusterProcesses cluster = new ClusterProcesses(kind, this.options.nodes(), directory, jvmOptions)) {
-			letBeCompiled(cluster.leader());
-			for (int outstanding : this.options.outstanding()) {
-				NodeProcess leader = cluster.leader();
-				Measurement measurement = measure(kind, outstanding, cluster, leader);
-				// Otherwise, another process than the one with the load was the leader
-				// for
-				// some of the time.
-				boolean counts = leader.leads();
-				if (counts) {
-					measurements.add(measurement);
+		try (ClusterProcesses cluster = new ClusterProcesses(kind, this.options.nodes(), 0, this.options.delay(),
+				directory, jvmOptions)) {
+			NodeProcess leader = cluster.leader();
+			letBeCompiled(kind, cluster, leader);
+			for (Operation operation : this.options.operations()) {
+				for (int outstanding : this.options.outstanding()) {
+					leader = leader.leads() ? leader : cluster.leader();
+					Measurement measurement = new ClusterLoad(cluster, loaded(cluster, leader), this.flushes).measure(
+							kind, operation, workload(outstanding), this.options.warmupSeconds(),
+							this.options.seconds());
+					boolean counts = leader.leads();
+					if (counts) {
+						measurements.add(measurement);
+					}
+					System.err.printf("round %s%s: %s%n", round,
+							counts ? "" : ", not counted, because the leader has changed",
+							ResultTable.line(measurement));
 				}
-				System.err.printf("round %s%s: %s%n", round,
-						counts ? "" : ", not counted, because the leader has changed", ResultTable.line(measurement));
 			}
 		}
 		catch (IllegalStateException | UncheckedIOException ex) {
@@ -104,41 +110,24 @@ public final class ClusterBenchmark {
 		}
 	}
 
-	private void letBeCompiled(NodeProcess leader) {
-		int seconds = this.options.compilationSeconds();
+	private void letBeCompiled(SystemKind kind, ClusterProcesses cluster, NodeProcess leader) throws IOException {
+		int seconds = this.options.compilationSeconds() / this.options.operations().size();
 		if (seconds == 0) {
 			return;
 		}
-		order(leader, workload(Collections.max(this.options.outstanding())), 0, seconds);
-		leader.await(Protocol.MEASURING);
-		leader.await(Protocol.MEASURED, seconds);
-		leader.await(Protocol.RESULT);
+		Workload heaviest = workload(Collections.max(this.options.outstanding()));
+		for (Operation operation : this.options.operations()) {
+			new ClusterLoad(cluster, loaded(cluster, leader), this.flushes).measure(kind, operation, heaviest, 0,
+					seconds);
+		}
+	}
+
+	private List<NodeProcess> loaded(ClusterProcesses cluster, NodeProcess leader) {
+		return this.options.isAtAllNodes() ? cluster.nodes() : List.of(leader);
 	}
 
 	private Workload workload(int outstanding) {
 		return new Workload(this.options.nodes(), outstanding, this.options.entryBytes());
-	}
-
-	private static void order(NodeProcess leader, Workload workload, int warmupSeconds, int seconds) {
-		leader.order("%s %s %s %s %s".formatted(Protocol.RUN, workload.outstanding(), workload.entryBytes(),
-				warmupSeconds, seconds));
-	}
-
-	private Measurement measure(SystemKind kind, int outstanding, ClusterProcesses cluster, NodeProcess leader)
-			throws IOException {
-		Workload workload = workload(outstanding);
-		order(leader, workload, this.options.warmupSeconds(), this.options.seconds());
-		leader.await(Protocol.MEASURING, this.options.warmupSeconds());
-		Duration cpuBefore = cluster.cpu();
-		ThreadTimes threadsBefore = cluster.threads();
-		OptionalLong flushesBefore = this.flushes.count();
-		leader.await(Protocol.MEASURED, this.options.seconds());
-		double cpu = cluster.cpu().minus(cpuBefore).toNanos() / 1e9;
-		OptionalLong flushesAfter = this.flushes.count();
-		ThreadTimes threads = cluster.threads().since(threadsBefore);
-		OptionalDouble flushed = (flushesBefore.isPresent() && flushesAfter.isPresent())
-				? OptionalDouble.of(flushesAfter.getAsLong() - flushesBefore.getAsLong()) : OptionalDouble.empty();
-		return new Measurement(kind, workload, Sample.parse(leader.await(Protocol.RESULT)), cpu, flushed, threads);
 	}
 
 }

@@ -3,10 +3,12 @@ package io.omnipaxos.benchmarks.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.omnipaxos.benchmarks.system.NodeSettings;
 import io.omnipaxos.benchmarks.system.SystemKind;
@@ -30,6 +32,8 @@ final class ClusterProcesses implements AutoCloseable {
 	private final List<List<Integer>> ports;
 
 	private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
+
+	private final List<DelayingRelay> relays = new ArrayList<>();
 
 	private int started;
 
@@ -58,12 +62,25 @@ final class ClusterProcesses implements AutoCloseable {
 	 */
 	ClusterProcesses(SystemKind kind, int size, int spares, Path directory, List<String> jvmOptions)
 			throws IOException {
+		this(kind, size, spares, Duration.ZERO, directory, jvmOptions);
+	}
+
+	/** Same as above, with a delay of each message between two nodes. */
+	ClusterProcesses(SystemKind kind, int size, int spares, Duration delay, Path directory, List<String> jvmOptions)
+			throws IOException {
 		Runtime.getRuntime().addShutdownHook(this.killer);
 		this.kind = kind;
 		this.directory = directory;
-		this.jvmOptions = List.copyOf(jvmOptions);
+		this.jvmOptions = Stream
+			.concat(jvmOptions.stream(), Stream.of("-D%s=%s".formatted(NodeSettings.DELAYED, !delay.isZero())))
+			.toList();
 		this.ports = freePorts(size + spares);
 		try {
+			if (!delay.isZero()) {
+				for (List<Integer> own : this.ports) {
+					this.relays.add(new DelayingRelay(own.get(NodeSettings.RELAY), own.get(NodeSettings.PEERS), delay));
+				}
+			}
 			List<Integer> members = IntStream.rangeClosed(1, size).boxed().toList();
 			for (int i = 0; i < size; i++) {
 				start(members);
@@ -148,6 +165,7 @@ final class ClusterProcesses implements AutoCloseable {
 	private void stopAll() {
 		this.nodes.forEach(NodeProcess::stop);
 		this.nodes.forEach(NodeProcess::close);
+		this.relays.forEach(DelayingRelay::close);
 	}
 
 	@Override

@@ -13,8 +13,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a constant number of pending appends. The thread that completes one makes the
- * next, which avoids switching threads.
+ * Keeps a constant number of pending appends or reads. The thread that completes one
+ * makes the next, which avoids switching threads.
  */
 final class Load {
 
@@ -29,6 +29,8 @@ final class Load {
 
 	private final ReplicatedSystem system;
 
+	private final Operation operation;
+
 	private final byte[] entry;
 
 	private final CountDownLatch running;
@@ -40,7 +42,8 @@ final class Load {
 
 	private volatile boolean stopping;
 
-	Load(ReplicatedSystem system, int outstanding, int entryBytes) {
+	Load(ReplicatedSystem system, Operation operation, int outstanding, int entryBytes) {
+		this.operation = operation;
 		this.system = system;
 		this.entry = new byte[entryBytes];
 		this.running = new CountDownLatch(outstanding);
@@ -90,7 +93,10 @@ final class Load {
 
 		void append() {
 			this.started = System.nanoTime();
-			Load.this.system.append(Load.this.entry, this);
+			switch (Load.this.operation) {
+				case WRITE -> Load.this.system.append(Load.this.entry, this);
+				case READ -> Load.this.system.read(this);
+			}
 		}
 
 		@Override

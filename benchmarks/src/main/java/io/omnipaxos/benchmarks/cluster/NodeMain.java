@@ -35,6 +35,8 @@ public final class NodeMain {
 
 	private @Nullable LeaderLoad shared;
 
+	private Histogram recorded = new Histogram(1);
+
 	private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
 
 	private NodeMain(ReplicatedSystem system, PrintStream answers) {
@@ -70,7 +72,10 @@ public final class NodeMain {
 			String[] order = line.split(" ");
 			switch (order[0]) {
 				case Protocol.LEADS -> this.answers.println(Protocol.LEADS + " " + this.system.leads());
-				case Protocol.RUN -> run(Arrays.stream(order).skip(1).mapToInt(Integer::parseInt).toArray());
+				case Protocol.RUN -> run(Operation.WRITE, numbers(order));
+				case Protocol.READ -> run(Operation.READ, numbers(order));
+				case Protocol.RECORDED ->
+					this.answers.println(Protocol.RECORDED + " " + HistogramText.format(this.recorded));
 				case Protocol.STATUS -> this.answers.println(Protocol.STATUS + " "
 						+ NodeStatus.of(this.system.decided(), Boolean.parseBoolean(order[1])).format());
 				case Protocol.PACE -> pace(Integer.parseInt(order[1]), Integer.parseInt(order[2]));
@@ -95,12 +100,16 @@ public final class NodeMain {
 		}
 	}
 
+	private static int[] numbers(String[] order) {
+		return Arrays.stream(order).skip(1).mapToInt(Integer::parseInt).toArray();
+	}
+
 	/**
 	 * Runs a load. The arguments are the pending appends, bytes per entry, seconds to
 	 * warm up, and seconds to measure.
 	 */
-	private void run(int[] order) throws InterruptedException {
-		Load load = new Load(this.system, order[0], order[1]);
+	private void run(Operation operation, int[] order) throws InterruptedException {
+		Load load = new Load(this.system, operation, order[0], order[1]);
 		load.start();
 		pause(order[2]);
 		long failuresBefore = load.failures();
@@ -108,12 +117,12 @@ public final class NodeMain {
 		load.measure();
 		long began = System.nanoTime();
 		pause(order[3]);
-		Histogram latencies = load.measured();
+		this.recorded = load.measured();
 		double seconds = (System.nanoTime() - began) / 1e9;
 		this.answers.println(Protocol.MEASURED);
 		long failures = load.failures() - failuresBefore;
 		load.stop();
-		this.answers.println(Protocol.RESULT + " " + Sample.of(latencies, seconds, failures).format());
+		this.answers.println(Protocol.RESULT + " " + Sample.of(this.recorded, seconds, failures).format());
 	}
 
 	/** Appends at a constant rate from now on, or stops appending if the rate is zero. */

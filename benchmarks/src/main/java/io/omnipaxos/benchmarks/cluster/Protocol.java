@@ -20,6 +20,14 @@ final class Protocol {
 	 */
 	static final String RUN = "run";
 
+	/** Command: the same with reads. */
+	static final String READ = "read";
+
+	/**
+	 * Command and its answer: the latencies of the last run, as a histogram in Base64.
+	 */
+	static final String RECORDED = "recorded";
+
 	/** Answer: the measurement has started. */
 	static final String MEASURING = "measuring";
 

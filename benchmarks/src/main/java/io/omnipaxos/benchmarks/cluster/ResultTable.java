@@ -12,13 +12,13 @@ import io.omnipaxos.benchmarks.system.SystemKind;
 final class ResultTable {
 
 	private static final String HEAD = """
-			| system | durable | K | entries/s | p50 us | p99 us | p99.9 us | CPU s per million | flushes/s | failed |
-			|---|---|--:|--:|--:|--:|--:|--:|--:|--:|
+			| system | durable | operation | K | per second | p50 us | p99 us | p99.9 us | CPU s per million | flushes/s | failed |
+			|---|---|---|--:|--:|--:|--:|--:|--:|--:|--:|
 			""";
 
 	private static final String THREADS_HEAD = """
-			| system | K | CPU us per entry, by thread |
-			|---|--:|---|
+			| system | operation | K | CPU us for each, by thread |
+			|---|---|--:|---|
 			""";
 
 	private final List<Measurement> measurements;
@@ -34,23 +34,25 @@ final class ResultTable {
 	/** Returns the processor times for the same rows. */
 	String threads() {
 		return best()
-			.map((best) -> "| %s | %s | %s |".formatted(best.kind().title(), best.workload().outstanding(),
-					best.threads().perEntry(best.sample().entries())))
+			.map((best) -> "| %s | %s | %s | %s |".formatted(best.kind().title(), best.operation(),
+					best.workload().outstanding(), best.threads().perEntry(best.sample().entries())))
 			.collect(Collectors.joining("\n", THREADS_HEAD, "\n"));
 	}
 
 	private Stream<Measurement> best() {
 		return this.measurements.stream()
-			.map((measurement) -> best(measurement.kind(), measurement.workload()))
+			.map(this::best)
 			.distinct()
 			.sorted(Comparator.comparing((Measurement best) -> !best.kind().isDurable())
+				.thenComparing(Measurement::operation)
 				.thenComparing((best) -> best.workload().outstanding())
 				.thenComparing((best) -> -best.sample().perSecond()));
 	}
 
-	private Measurement best(SystemKind kind, Workload workload) {
+	private Measurement best(Measurement like) {
 		return this.measurements.stream()
-			.filter((other) -> other.kind() == kind && other.workload().equals(workload))
+			.filter((other) -> other.kind() == like.kind() && other.operation() == like.operation()
+					&& other.workload().equals(like.workload()))
 			.max(Comparator.comparingDouble((other) -> other.sample().perSecond()))
 			.orElseThrow();
 	}
@@ -59,8 +61,8 @@ final class ResultTable {
 		Sample sample = measurement.sample();
 		String flushes = measurement.flushesPerSecond().isPresent()
 				? String.format(Locale.ROOT, "%,.0f", measurement.flushesPerSecond().getAsDouble()) : "?";
-		return String.format(Locale.ROOT, "| %s | %s | %d | %,.0f | %,.0f | %,.0f | %,.0f | %,.1f | %s | %d |",
-				measurement.kind().title(), measurement.kind().isDurable() ? "yes" : "no",
+		return String.format(Locale.ROOT, "| %s | %s | %s | %d | %,.0f | %,.0f | %,.0f | %,.0f | %,.1f | %s | %d |",
+				measurement.kind().title(), measurement.kind().isDurable() ? "yes" : "no", measurement.operation(),
 				measurement.workload().outstanding(), sample.perSecond(), sample.p50(), sample.p99(), sample.p999(),
 				measurement.cpuPerEntry(), flushes, sample.failures());
 	}

@@ -75,6 +75,12 @@ record ThreadTimes(Map<String, Long> nanos) {
 		return new ThreadTimes(added);
 	}
 
+	ThreadTimes plus(ThreadTimes other) {
+		Map<String, Long> sum = new TreeMap<>(this.nanos);
+		other.nanos.forEach((name, more) -> sum.merge(name, more, Long::sum));
+		return new ThreadTimes(sum);
+	}
+
 	/** Returns the seconds in which the JVMs have compiled code. */
 	double compilerSeconds() {
 		return this.nanos.entrySet()

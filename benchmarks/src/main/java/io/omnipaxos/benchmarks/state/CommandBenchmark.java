@@ -75,7 +75,7 @@ public final class CommandBenchmark {
 		ways.put("commands", (number) -> state.submit(Sale.number(number)));
 		ways.put("commands with a request id",
 				(number) -> requests.submit("order-with-number-" + number, Sale.number(number)));
-		Map<String, Cost> least = new HashMap<>();
+		Map<String, Cost> least = new LinkedHashMap<>();
 		for (int round = 0; round < ROUNDS; round++) {
 			for (Map.Entry<String, LongFunction<CompletableFuture<?>>> way : ways.entrySet()) {
 				least.merge(way.getKey(), measure(way.getValue(), seconds), Cost::least);
@@ -87,9 +87,8 @@ public final class CommandBenchmark {
 		}
 		System.out.println("| 1024 outstanding, all three nodes | CPU us each | bytes allocated |");
 		System.out.println("|---|--:|--:|");
-		ways.keySet()
-			.forEach((name) -> System.out.printf(Locale.ROOT, "| %s | %.1f | %.0f |%n", name, least.get(name).micros(),
-					least.get(name).bytes()));
+		least.forEach((name, cost) -> System.out.printf(Locale.ROOT, "| %s | %.1f | %.0f |%n", name, cost.micros(),
+				cost.bytes()));
 		nodes.forEach(OmniPaxosNode::close);
 	}
 

@@ -30,18 +30,13 @@ import org.springframework.util.FileSystemUtils;
  */
 final class EtcdSystem implements ReplicatedSystem {
 
-	private static final int CLIENTS = 0;
-
-	private static final int PEERS = 1;
+	private static final int CLIENTS = 1;
 
 	private static final byte[] KEY = { 'k' };
 
-	private static final MethodDescriptor<byte[], byte[]> PUT = MethodDescriptor.<byte[], byte[]>newBuilder()
-		.setType(MethodDescriptor.MethodType.UNARY)
-		.setFullMethodName("etcdserverpb.KV/Put")
-		.setRequestMarshaller(new Bytes())
-		.setResponseMarshaller(new Bytes())
-		.build();
+	private static final MethodDescriptor<byte[], byte[]> PUT = method("etcdserverpb.KV/Put");
+
+	private static final MethodDescriptor<byte[], byte[]> RANGE = method("etcdserverpb.KV/Range");
 
 	private final NodeSettings settings;
 
@@ -57,13 +52,13 @@ final class EtcdSystem implements ReplicatedSystem {
 		this.settings = settings;
 		this.data = data;
 		String peers = settings.pids()
-			.mapToObj((pid) -> name(pid) + "=" + url(pid, PEERS))
+			.mapToObj((pid) -> name(pid) + "=" + url(settings.reachedAt(pid)))
 			.collect(Collectors.joining(","));
 		this.server = new ProcessBuilder("etcd", "--name", name(settings.pid()), "--data-dir", data.toString(),
-				"--listen-client-urls", url(settings.pid(), CLIENTS), "--advertise-client-urls",
-				url(settings.pid(), CLIENTS), "--listen-peer-urls", url(settings.pid(), PEERS),
-				"--initial-advertise-peer-urls", url(settings.pid(), PEERS), "--initial-cluster", peers,
-				"--initial-cluster-token", "benchmark-" + settings.port(1, PEERS), "--log-level", "warn",
+				"--listen-client-urls", url(settings.port(CLIENTS)), "--advertise-client-urls",
+				url(settings.port(CLIENTS)), "--listen-peer-urls", url(settings.port(NodeSettings.PEERS)),
+				"--initial-advertise-peer-urls", url(settings.reachedAt(settings.pid())), "--initial-cluster", peers,
+				"--initial-cluster-token", "benchmark-" + settings.reachedAt(1), "--log-level", "warn",
 				"--quota-backend-bytes", Long.toString(8L << 30))
 			.redirectErrorStream(true)
 			.redirectOutput(settings.directory().resolve("etcd.txt").toFile())
@@ -94,15 +89,22 @@ final class EtcdSystem implements ReplicatedSystem {
 		return "node-" + pid;
 	}
 
-	private String url(int pid, int use) {
-		return "http://%s:%s".formatted(NodeSettings.HOST, this.settings.port(pid, use));
+	private static String url(int port) {
+		return "http://%s:%s".formatted(NodeSettings.HOST, port);
+	}
+
+	private static MethodDescriptor<byte[], byte[]> method(String name) {
+		return MethodDescriptor.newBuilder(new Bytes(), new Bytes())
+			.setType(MethodDescriptor.MethodType.UNARY)
+			.setFullMethodName(name)
+			.build();
 	}
 
 	@Override
 	public boolean leads() {
 		try {
 			HttpResponse<String> metrics = this.http.send(
-					HttpRequest.newBuilder(URI.create(url(this.settings.pid(), CLIENTS) + "/metrics")).build(),
+					HttpRequest.newBuilder(URI.create(url(this.settings.port(CLIENTS)) + "/metrics")).build(),
 					HttpResponse.BodyHandlers.ofString());
 			return metrics.body().lines().anyMatch("etcd_server_is_leader 1"::equals);
 		}
@@ -116,7 +118,19 @@ final class EtcdSystem implements ReplicatedSystem {
 
 	@Override
 	public void append(byte[] entry, Completion completion) {
-		ClientCalls.asyncUnaryCall(this.channel.newCall(PUT, CallOptions.DEFAULT), putRequest(entry),
+		call(PUT, putRequest(entry), completion);
+	}
+
+	/** A {@code RangeRequest} with only field 1 = key is linearizable. */
+	@Override
+	public void read(Completion completion) {
+		ByteArrayOutputStream request = new ByteArrayOutputStream();
+		writeField(request, 1, KEY);
+		call(RANGE, request.toByteArray(), completion);
+	}
+
+	private void call(MethodDescriptor<byte[], byte[]> method, byte[] request, Completion completion) {
+		ClientCalls.asyncUnaryCall(this.channel.newCall(method, CallOptions.DEFAULT), request,
 				new StreamObserver<byte[]>() {
 
 					@Override

@@ -24,11 +24,11 @@ final class JGroupsRaftSystem implements ReplicatedSystem {
 
 	private static final String STACK = """
 			<config xmlns="urn:org:jgroups">
-				<TCP bind_addr="127.0.0.1" bind_port="%s" port_range="0" diag.enabled="false"
+				<TCP bind_addr="127.0.0.1" external_addr="127.0.0.1" bind_port="%s" external_port="%s" port_range="0" diag.enabled="false"
 					thread_pool.min_threads="0" thread_pool.max_threads="200"/>
 				<TCPPING initial_hosts="%s" port_range="0"/>
 				<MERGE3 min_interval="1000" max_interval="3000"/>
-				<FD_SOCK2/>
+				%s
 				<FD_ALL3 timeout="40s" interval="5s"/>
 				<VERIFY_SUSPECT2 timeout="1.5s"/>
 				<pbcast.NAKACK2 use_mcast_xmit="false"/>
@@ -66,12 +66,16 @@ final class JGroupsRaftSystem implements ReplicatedSystem {
 		this.answering = answering;
 		// A new node was added before it is started.
 		String hosts = settings.pidsWithSelf()
-			.mapToObj((pid) -> "%s[%s]".formatted(NodeSettings.HOST, settings.port(pid, 0)))
+			.mapToObj((pid) -> "%s[%s]".formatted(NodeSettings.HOST, settings.reachedAt(pid)))
 			.collect(Collectors.joining(","));
 		String members = settings.pidsWithSelf().mapToObj(JGroupsRaftSystem::name).collect(Collectors.joining(","));
+		int port = settings.port(NodeSettings.PEERS);
+		int reachedAt = settings.reachedAt(settings.pid());
+		// It only detects crashes, at further ports, which have no relay.
+		String socketWatch = (reachedAt == port) ? "<FD_SOCK2/>" : "";
 		Path stack = settings.directory().resolve("jgroups.xml");
 		Files.writeString(stack,
-				STACK.formatted(settings.port(0), hosts, members, name(settings.pid()),
+				STACK.formatted(port, reachedAt, hosts, socketWatch, members, name(settings.pid()),
 						durable ? "org.jgroups.protocols.raft.FileBasedLog" : "org.jgroups.protocols.raft.InMemoryLog",
 						settings.directory(), durable, durable ? Long.MAX_VALUE : MEMORY_LOG_BYTES));
 		this.channel = new JChannel(stack.toString()).name(name(settings.pid()));
@@ -119,8 +123,20 @@ final class JGroupsRaftSystem implements ReplicatedSystem {
 
 	@Override
 	public void append(byte[] entry, Completion completion) {
+		set(this.answering ? PlainSales.sale(entry.length) : entry, completion);
+	}
+
+	/**
+	 * Goes through the log. A leader answers {@code getAsync} without asking a majority,
+	 * which is not linearizable once another node leads.
+	 */
+	@Override
+	public void read(Completion completion) {
+		set(PlainSales.query(), completion);
+	}
+
+	private void set(byte[] command, Completion completion) {
 		try {
-			byte[] command = this.answering ? PlainSales.sale(entry.length) : entry;
 			this.raft.setAsync(command, 0, command.length, this.answering ? WITH_RESULT : NO_RESULT)
 				.whenComplete((result, failure) -> completion.completed(failure));
 		}

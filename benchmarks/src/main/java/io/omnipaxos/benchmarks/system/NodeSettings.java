@@ -2,6 +2,7 @@ package io.omnipaxos.benchmarks.system;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -19,12 +20,29 @@ public record NodeSettings(int pid, List<List<Integer>> ports, List<Integer> mem
 	/** Number of ports for each node. */
 	public static final int PORTS = 8;
 
+	/** Index of the port at which a node listens for its peers. */
+	public static final int PEERS = 0;
+
+	/** Index of the port that passes connections on to {@link #PEERS}, with a delay. */
+	public static final int RELAY = PORTS - 1;
+
+	/** System property that is {@code true} if nodes have to use their relays. */
+	public static final String DELAYED = "delayed";
+
 	/** The network interface of all servers. */
 	public static final String HOST = "127.0.0.1";
+
+	/** System property with the JDBC URL of the database that all nodes share. */
+	public static final String SHARED_DATABASE = "database";
 
 	/** Creates the settings for a cluster whose members do not change. */
 	public NodeSettings(int pid, List<List<Integer>> ports, Path directory) {
 		this(pid, ports, IntStream.rangeClosed(1, ports.size()).boxed().toList(), directory);
+	}
+
+	static String sharedDatabase() {
+		return Objects.requireNonNull(System.getProperty(SHARED_DATABASE),
+				"Only 'benchmarks/run cluster' starts a database for all nodes");
 	}
 
 	/** Returns the pids of the members. */
@@ -40,6 +58,11 @@ public record NodeSettings(int pid, List<List<Integer>> ports, List<Integer> mem
 	/** Returns a port of this node. */
 	public int port(int use) {
 		return port(this.pid, use);
+	}
+
+	/** Returns the port to which the peers of a node connect. */
+	public int reachedAt(int node) {
+		return port(node, Boolean.getBoolean(DELAYED) ? RELAY : PEERS);
 	}
 
 	/** Returns a port of any node. */

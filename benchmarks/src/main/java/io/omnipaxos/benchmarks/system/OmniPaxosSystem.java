@@ -12,12 +12,14 @@ import java.util.stream.Collectors;
 import io.omnipaxos.benchmarks.system.OmniPaxosUse.Bytes;
 import io.omnipaxos.benchmarks.system.OmniPaxosUse.Commands;
 import io.omnipaxos.benchmarks.system.OmniPaxosUse.Records;
+import io.omnipaxos.benchmarks.system.OmniPaxosUse.SeveralLogs;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.test.internal.DatabaseServer;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -35,8 +37,8 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 
 	private final NodeId self;
 
-	/** Index of the port for peer streams. */
-	private static final int STREAMS = NodeSettings.PORTS - 1;
+	/** Index of the web server's port, if peer streams have a separate one. */
+	private static final int WEB = 2;
 
 	private final ConfigurableApplicationContext application;
 
@@ -46,12 +48,15 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 
 	private OmniPaxosSystem(NodeSettings node, Class<?> application, Map<String, Object> storage,
 			@Nullable DatabaseServer database) {
+		this(node, new SpringApplicationBuilder(application).properties(settings(node)).properties(storage), database);
+	}
+
+	private OmniPaxosSystem(NodeSettings node, SpringApplicationBuilder application,
+			@Nullable DatabaseServer database) {
 		this.settings = node;
 		this.self = new NodeId(node.pid());
 		this.database = database;
-		this.application = new SpringApplicationBuilder(application).properties(settings(node))
-			.properties(storage)
-			.run();
+		this.application = application.run();
 		this.use = this.application.getBean(OmniPaxosUse.class);
 	}
 
@@ -97,15 +102,26 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 		return inDirectory(node, Commands.class, "file");
 	}
 
+	/** Same as above, with the streams at the port of the web server, as by default. */
+	static OmniPaxosSystem stateThroughTomcat(NodeSettings node) {
+		Map<String, Object> settings = settings(node);
+		settings.put("server.port", settings.remove("omnipaxos.transport.port"));
+		return new OmniPaxosSystem(node,
+				new SpringApplicationBuilder(Commands.class).properties(settings).properties(directory(node, "file")),
+				null);
+	}
+
 	static OmniPaxosSystem inRocksDb(NodeSettings node) {
 		return inDirectory(node, Bytes.class, "rocksdb");
 	}
 
 	private static OmniPaxosSystem inDirectory(NodeSettings node, Class<?> application, String type) {
-		return new OmniPaxosSystem(node, application,
-				Map.of("omnipaxos.storage.type", type, "omnipaxos.storage." + type + ".path",
-						node.directory().resolve("log").toString(), "spring.autoconfigure.exclude", NO_DATA_SOURCE),
-				null);
+		return new OmniPaxosSystem(node, application, directory(node, type), null);
+	}
+
+	private static Map<String, Object> directory(NodeSettings node, String type) {
+		return Map.of("omnipaxos.storage.type", type, "omnipaxos.storage." + type + ".path",
+				node.directory().resolve("log").toString(), "spring.autoconfigure.exclude", NO_DATA_SOURCE);
 	}
 
 	static OmniPaxosSystem inH2(NodeSettings node) {
@@ -124,33 +140,33 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 		return new OmniPaxosSystem(node, Bytes.class, jdbc(url, "root"), server);
 	}
 
+	/** With the default size of the pool, ten instances would take all connections. */
+	static OmniPaxosSystem inSharedDatabase(NodeSettings node) {
+		return new OmniPaxosSystem(node,
+				new SpringApplicationBuilder(SeveralLogs.class).web(WebApplicationType.NONE)
+					.properties(Map.of("spring.application.name", "benchmark", "omnipaxos.cluster.discovery",
+							"database", "omnipaxos.storage.jdbc.initialize-schema", "always", "spring.datasource.url",
+							NodeSettings.sharedDatabase(), "spring.datasource.hikari.maximum-pool-size", 4,
+							"spring.main.banner-mode", "off")),
+				null);
+	}
+
 	private static Map<String, Object> jdbc(String url, String user) {
 		return Map.of("omnipaxos.storage.type", "jdbc", "omnipaxos.storage.jdbc.initialize-schema", "always",
 				"spring.datasource.url", url, "spring.datasource.username", user);
 	}
 
-	/**
-	 * Peer streams use separate ports, unless {@code -Dthrough=tomcat} is set.
-	 */
 	private static Map<String, Object> settings(NodeSettings node) {
-		int streams = streams();
 		Map<String, Object> settings = new HashMap<>(Map.of("server.address", NodeSettings.HOST, "server.port",
-				node.port(0), "omnipaxos.server.pid", node.pid(), "spring.main.banner-mode", "off"));
-		if (streams != 0) {
-			settings.put("omnipaxos.transport.port", node.port(streams));
-		}
+				node.port(WEB), "omnipaxos.transport.port", node.port(NodeSettings.PEERS), "omnipaxos.server.pid",
+				node.pid(), "spring.main.banner-mode", "off"));
 		settings.put("omnipaxos.cluster.nodes", node.pids().mapToObj(String::valueOf).collect(Collectors.joining(",")));
 		node.pidsWithSelf().forEach((pid) -> settings.put("omnipaxos.peers.%s".formatted(pid), address(node, pid)));
 		return settings;
 	}
 
 	private static String address(NodeSettings node, int pid) {
-		return "http://%s:%s".formatted(NodeSettings.HOST, node.port(pid, streams()));
-	}
-
-	/** Returns the index of the port for peer streams. */
-	private static int streams() {
-		return "tomcat".equals(System.getProperty("through")) ? 0 : STREAMS;
+		return "http://%s:%s".formatted(NodeSettings.HOST, node.reachedAt(pid));
 	}
 
 	@Override
@@ -161,6 +177,11 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 	@Override
 	public void append(byte[] entry, Completion completion) {
 		this.use.append(entry, completion);
+	}
+
+	@Override
+	public void read(Completion completion) {
+		this.use.read(completion);
 	}
 
 	@Override

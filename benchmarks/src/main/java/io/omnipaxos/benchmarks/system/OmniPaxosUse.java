@@ -19,6 +19,11 @@ interface OmniPaxosUse {
 	/** Appends data of the same size as the entry. */
 	void append(byte[] entry, Completion completion);
 
+	/** Reads from the state, linearizably. */
+	default void read(Completion completion) {
+		throw new UnsupportedOperationException("A log has no state to read");
+	}
+
 	/** Uses a log of bytes. */
 	@SpringBootConfiguration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
@@ -106,7 +111,40 @@ interface OmniPaxosUse {
 						.whenComplete((sold, failure) -> completion.completed(failure));
 				}
 
+				@Override
+				public void read(Completion completion) {
+					String sku = Sales.anySku();
+					sales.read((state) -> state.sold(sku))
+						.whenComplete((sold, failure) -> completion.completed(failure));
+				}
+
 			};
+		}
+
+	}
+
+	/** Uses commands, and has further logs that stay idle. */
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	class SeveralLogs extends Commands {
+
+		@Bean
+		EntryType<byte[]> audit() {
+			return EntryType.ofBytes("audit");
+		}
+
+		@Bean
+		EntryType<byte[]> invoices() {
+			return EntryType.ofBytes("invoices");
+		}
+
+		@Bean
+		EntryType<byte[]> parcels() {
+			return EntryType.ofBytes("parcels");
+		}
+
+		@Bean
+		EntryType<byte[]> returns() {
+			return EntryType.ofBytes("returns");
 		}
 
 	}

@@ -17,17 +17,28 @@ final class PlainSales {
 
 	/** Returns the sale of one piece of a product, with the given size in bytes. */
 	static byte[] sale(int length) {
-		byte[] sku = Sales.anySku().getBytes(StandardCharsets.UTF_8);
-		ByteBuffer command = ByteBuffer.allocate(Math.max(length, HEAD + sku.length));
-		return command.putInt(1).putInt(sku.length).put(sku).array();
+		return request(1, length);
 	}
 
-	/** Applies a sale, and returns the total number sold so far. */
+	/** Returns the question of how many pieces of a product were sold. */
+	static byte[] query() {
+		return request(0, 0);
+	}
+
+	private static byte[] request(int quantity, int length) {
+		byte[] sku = Sales.anySku().getBytes(StandardCharsets.UTF_8);
+		ByteBuffer command = ByteBuffer.allocate(Math.max(length, HEAD + sku.length));
+		return command.putInt(quantity).putInt(sku.length).put(sku).array();
+	}
+
+	/** Applies a sale or a query, and returns the total number sold so far. */
 	byte[] apply(ByteBuffer command) {
 		int quantity = command.getInt();
 		byte[] sku = new byte[command.getInt()];
 		command.get(sku);
-		int sum = this.sold.merge(new String(sku, StandardCharsets.UTF_8), quantity, Integer::sum);
+		String product = new String(sku, StandardCharsets.UTF_8);
+		int sum = (quantity == 0) ? this.sold.getOrDefault(product, 0)
+				: this.sold.merge(product, quantity, Integer::sum);
 		return ByteBuffer.allocate(Integer.BYTES).putInt(sum).array();
 	}
 

@@ -13,12 +13,20 @@ public interface ReplicatedSystem extends AutoCloseable {
 	boolean leads();
 
 	/**
-	 * Appends an entry. Called on the leader, often by the thread that has just completed
-	 * another append.
+	 * Appends an entry. Often called by the thread that has just completed another
+	 * append, and only on the leader unless {@link SystemKind#servesAtAllNodes()}.
 	 * @param entry entry, which the caller does not change afterwards
 	 * @param completion called when the entry is decided and applied
 	 */
 	void append(byte[] entry, Completion completion);
+
+	/**
+	 * Reads a value linearizably, if {@link SystemKind#reads() the system can}.
+	 * @param completion called with the answer
+	 */
+	default void read(Completion completion) {
+		throw new UnsupportedOperationException("This system has no state to read");
+	}
 
 	/**
 	 * Returns the number of entries that this node has decided, if the system reports it.

@@ -24,6 +24,10 @@ class Sales {
 		return "sku-" + (PRODUCTS + SOLD.getAndIncrement() % PRODUCTS);
 	}
 
+	int sold(String sku) {
+		return this.sold.getOrDefault(sku, 0);
+	}
+
 	/**
 	 * A sale, which returns the total number sold so far.
 	 *

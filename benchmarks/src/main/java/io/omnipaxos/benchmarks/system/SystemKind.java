@@ -3,6 +3,7 @@ package io.omnipaxos.benchmarks.system;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 import io.omnipaxos.test.internal.DatabaseServer;
 
@@ -38,6 +39,15 @@ public enum SystemKind {
 
 	/** OmniPaxos in files, with the same records as commands that return a result. */
 	OMNIPAXOS_STATE_FILE("OmniPaxos, state, files", true, OmniPaxosSystem::stateInFiles),
+
+	/** The same, with peer streams through Tomcat instead of a separate port. */
+	OMNIPAXOS_STATE_TOMCAT("OmniPaxos, state, files, Tomcat", true, OmniPaxosSystem::stateThroughTomcat),
+
+	/** OmniPaxos with commands, in instances that share a PostgreSQL server. */
+	OMNIPAXOS_DATABASE("OmniPaxos, shared database", true, OmniPaxosSystem::inSharedDatabase),
+
+	/** One insert and commit for each request, on the same server. */
+	PLAIN_INSERTS("plain inserts", true, (node) -> new PlainInserts(NodeSettings.sharedDatabase())),
 
 	/** SOFAJRaft, synced. */
 	JRAFT("SOFAJRaft", true, (node) -> new JRaftSystem(node, true)),
@@ -128,12 +138,30 @@ public enum SystemKind {
 		return this == JGROUPS_RAFT || this == JGROUPS_RAFT_MEMORY;
 	}
 
+	/** Returns whether all nodes use one database server, which the benchmark starts. */
+	public boolean sharesDatabase() {
+		return this == OMNIPAXOS_DATABASE || this == PLAIN_INSERTS;
+	}
+
+	/**
+	 * Returns whether the system is set up for requests at all nodes, and for delays
+	 * between them.
+	 */
+	public boolean servesAtAllNodes() {
+		return !sharesDatabase() && Stream.of("OMNIPAXOS", "JGROUPS", "ETCD").anyMatch(name()::startsWith);
+	}
+
+	/** Returns whether the system is set up for linearizable reads. */
+	public boolean reads() {
+		return servesAtAllNodes() && Stream.of("STATE", "ETCD").anyMatch(name()::contains);
+	}
+
 	/** Returns whether the system can be run on this machine. */
 	public boolean isAvailable() {
 		return switch (this) {
 			case ETCD, ETCD_MEMORY -> EtcdSystem.isInstalled();
 			case OMNIPAXOS_MARIADB -> DatabaseServer.hasMariaDb();
-			case OMNIPAXOS_POSTGRESQL -> DatabaseServer.hasPostgreSql();
+			case OMNIPAXOS_POSTGRESQL, OMNIPAXOS_DATABASE, PLAIN_INSERTS -> DatabaseServer.hasPostgreSql();
 			default -> true;
 		};
 	}

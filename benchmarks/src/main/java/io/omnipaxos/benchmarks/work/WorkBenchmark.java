@@ -85,10 +85,21 @@ public final class WorkBenchmark {
 	}
 
 	private void measure(String what, int steps, Task task) throws Exception {
-		perSecond(AT_ONCE, steps, task);
+		warmUp(steps, task);
 		long single = perSecond(1, steps, task);
 		long many = perSecond(AT_ONCE, steps, task);
 		System.out.println("| %s | %s | %s | %s |".formatted(what, single, many, many / WorkNodes.COUNT));
+	}
+
+	/**
+	 * On two cores, the JVM's compilers take one of them for most of a minute. Both loads
+	 * have their own paths through the code, and workflows have more code than commands.
+	 */
+	private void warmUp(int steps, Task task) throws Exception {
+		for (int round = 0; round < ((steps > 1) ? 2 : 1); round++) {
+			perSecond(AT_ONCE, steps, task);
+			perSecond(1, steps, task);
+		}
 	}
 
 	/** Each thread runs one task after the other. */
@@ -134,7 +145,7 @@ public final class WorkBenchmark {
 		over.set(true);
 		List<Long> times = other.join();
 		Collections.sort(times);
-		System.out.println("%s works started together: stored after %s ms, done after %s ms".formatted(MANY,
+		System.out.println("%s workflows started together: stored after %s ms, done after %s ms".formatted(MANY,
 				(started - begun) / 1_000_000, (done - begun) / 1_000_000));
 		System.out.println("commands of another state meanwhile: p50 %s, p99 %s, longest %s ms"
 			.formatted(times.get(times.size() / 2), times.get(times.size() * 99 / 100), times.get(times.size() - 1)));

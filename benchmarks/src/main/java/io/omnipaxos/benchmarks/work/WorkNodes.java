@@ -58,7 +58,7 @@ final class WorkNodes {
 		return this.counters.get(node);
 	}
 
-	/** Stops a node as a crash does: the cluster only notices its silence. */
+	/** Stops a node as a crash does: the others find that it refuses connections. */
 	void crash(int node) {
 		this.nodes.get(node).stop(Duration.ZERO);
 	}

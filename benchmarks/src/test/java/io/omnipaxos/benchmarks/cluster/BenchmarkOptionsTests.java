@@ -19,6 +19,21 @@ class BenchmarkOptionsTests {
 	}
 
 	@Test
+	void leavesOutSystemsThatDoNotSuitTheOptions() {
+		assertThat(BenchmarkOptions.parse(new String[] { "--operations=write,read", "--delay=1" }).systems())
+			.contains(SystemKind.OMNIPAXOS_STATE_TOMCAT, SystemKind.JGROUPS_RAFT_STATE, SystemKind.ETCD)
+			.doesNotContain(SystemKind.OMNIPAXOS_FILE, SystemKind.RATIS_STATE, SystemKind.OMNIPAXOS_DATABASE);
+	}
+
+	@Test
+	void refusesASystemWhoseMessagesItCannotDelay() {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> BenchmarkOptions.parse(new String[] { "--systems=etcd,aeron", "--delay=1" }))
+			.withMessageStartingWith("aeron is not set up for these options")
+			.withMessageContaining("jgroups-raft");
+	}
+
+	@Test
 	void refusesASystemThatThereIsNot() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> BenchmarkOptions.parse(new String[] { "--systems=omnipaxos-memory,zookeeper" }))

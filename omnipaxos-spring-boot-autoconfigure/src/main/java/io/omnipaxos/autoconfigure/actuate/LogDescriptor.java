@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.omnipaxos.autoconfigure.internal.Reason;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.Ballot;
@@ -13,9 +16,8 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport.PeerConnection;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.internal.shared.InstanceReport;
 
 /**
  * Description of a log on one node.
@@ -78,7 +80,7 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 				peers, List.of());
 	}
 
-	static LogDescriptor of(ReplicatedLog<?> log, @Nullable Reason reason, Duration writing, Duration heldUp,
+	static LogDescriptor of(ReplicatedLog<?> log, @Nullable HealthReason reason, Duration writing, Duration heldUp,
 			@Nullable Throwable failure, Map<NodeId, PeerConnection> connections, Duration tick) {
 		ReplicaStatus status = log.status();
 		NodeId leader = status.leader();
@@ -94,6 +96,21 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 					.toList(),
 				log.subscriptions().stream().map(SubscriptionDescriptor::of).toList(),
 				(reason != null) ? reason.code().toString() : null, (reason != null) ? reason.text() : null);
+	}
+
+	/** Returns this description with the instances on a database instead of peers. */
+	LogDescriptor among(List<InstanceReport> instances) {
+		InstanceReport oldest = instances.stream().filter(InstanceReport::leads).findFirst().orElse(null);
+		List<PeerDescriptor> others = instances.stream()
+			.filter((instance) -> !instance.self())
+			.map((other) -> new PeerDescriptor(other.pid(), true, null, other.index(),
+					Math.max(0, this.decidedIndex - other.index()), null))
+			.toList();
+		return new LogDescriptor((oldest != null && oldest.self()) ? "leader" : "follower", this.phase,
+				(oldest != null) ? oldest.pid() : null, this.promise, this.acceptedRound, this.compactedIndex,
+				this.decidedIndex, this.acceptedIndex, this.pending, this.quorumConnected, this.full, this.begun,
+				this.stopped, this.goesOnIn, this.missingFrom, this.writingMillis, this.heldUpMillis, this.failure,
+				others, this.subscriptions, this.code, this.reason);
 	}
 
 	static String role(ReplicaStatus status) {

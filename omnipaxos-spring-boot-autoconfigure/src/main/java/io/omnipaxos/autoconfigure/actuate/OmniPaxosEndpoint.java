@@ -4,6 +4,7 @@ import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,14 +12,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.omnipaxos.autoconfigure.internal.ProgressWatch;
-import io.omnipaxos.core.model.ClusterConfig;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.OutcomeUnknownException;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -30,6 +23,18 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.OutcomeUnknownException;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.shared.InstanceReport;
+import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
 
 /**
  * {@link Endpoint @Endpoint} to show what this node knows about its logs and its peers,
@@ -53,7 +58,9 @@ public class OmniPaxosEndpoint {
 
 	private final Operations operations;
 
-	private final @Nullable ProgressWatch watch;
+	private final Backups backups;
+
+	private final @Nullable NodeHealth health;
 
 	/**
 	 * Creates an endpoint.
@@ -71,15 +78,16 @@ public class OmniPaxosEndpoint {
 	 * @param states replicated states on the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states) {
-		this(node, tickInterval, states, null);
+		this(node, tickInterval, states, null, null);
 	}
 
 	OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states,
-			@Nullable ProgressWatch watch) {
+			@Nullable NodeHealth health, @Nullable EmptyStartGuard guard) {
 		this.node = node;
 		this.tickInterval = tickInterval;
-		this.operations = new Operations(node, states);
-		this.watch = watch;
+		this.backups = new Backups(node);
+		this.operations = new Operations(node, states, guard);
+		this.health = health;
 	}
 
 	/** Describes the node and all of its logs. */
@@ -92,8 +100,20 @@ public class OmniPaxosEndpoint {
 		ClusterConfig open = this.node.mayGoOnIn();
 		ClusterConfig present = this.node.configuration();
 		return new NodeDescriptor(this.node.clusterName(), present.configurationId(),
-				this.node.config().server().pid().value(), pidsOf(present), logs,
+				this.node.config().server().pid().value(), nodes(present), logs,
 				(open != null) ? open.toString() : null);
+	}
+
+	private List<Long> nodes(ClusterConfig present) {
+		if (this.node.transport() instanceof SharedTransport shared) {
+			return this.node.logs()
+				.stream()
+				.flatMap((log) -> shared.instances(log).stream())
+				.map(InstanceReport::pid)
+				.distinct()
+				.toList();
+		}
+		return pidsOf(present);
 	}
 
 	private static List<Long> pidsOf(ClusterConfig cluster) {
@@ -157,8 +177,9 @@ public class OmniPaxosEndpoint {
 
 	/**
 	 * Runs an operation on the whole cluster: changes its members while the logs keep
-	 * running, ends its configuration, or makes a node hand over the leadership of all
-	 * logs before it is stopped.
+	 * running, ends its configuration, makes a node hand over the leadership of all logs
+	 * before it is stopped, or takes a backup. Several operations in one request are
+	 * refused.
 	 * @param context user of the request
 	 * @param configurationId see {@link #endConfiguration}
 	 * @param nodes see {@link #endConfiguration}
@@ -169,12 +190,32 @@ public class OmniPaxosEndpoint {
 	 * @param remove nodes to remove, such as {@code "3"}
 	 * @param alone {@code true} to continue logs in memory with this node alone, after
 	 * the majority is lost permanently
+	 * @param backup {@code true} for a file with all confirmed entries of this node's
+	 * logs, or {@code "local"} for those that it has without asking other nodes
+	 * @param acceptEmptyStart {@code true} to continue without missing logs, or without
+	 * the data of another cluster whose positions of projections were found
 	 * @return the result, or the reason of a failure
 	 */
 	@WriteOperation
 	public WebEndpointResponse<?> change(SecurityContext context, @Nullable Integer configurationId,
 			@Nullable String nodes, @Nullable Long drain, @Nullable Long takeBack, @Nullable String add,
-			@Nullable String remove, @Nullable Boolean alone) {
+			@Nullable String remove, @Nullable Boolean alone, @Nullable String backup,
+			@Nullable Boolean acceptEmptyStart) {
+		List<String> asked = Stream
+			.of(sent("configurationId", configurationId).or(() -> sent("nodes", nodes)), sent("drain", drain),
+					sent("takeBack", takeBack), sent("add", add).or(() -> sent("remove", remove)), sent("alone", alone),
+					sent("backup", backup), sent("acceptEmptyStart", acceptEmptyStart))
+			.flatMap(Optional::stream)
+			.toList();
+		if (asked.size() > 1) {
+			return Operations.bad("Send '%s' in separate requests".formatted(String.join("' and '", asked)));
+		}
+		if (backup != null) {
+			return this.backups.take(nameOf(context), backup);
+		}
+		if (Boolean.TRUE.equals(acceptEmptyStart)) {
+			return acceptEmptyStart(context);
+		}
 		try {
 			if (Boolean.TRUE.equals(alone)) {
 				return answer(this.operations.continueAlone(nameOf(context)));
@@ -187,6 +228,22 @@ public class OmniPaxosEndpoint {
 		catch (IllegalStateException ex) {
 			return unfinished(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, notStarted(ex));
 		}
+	}
+
+	/** Returns the name of a parameter, if its value asks for an operation. */
+	private static Optional<String> sent(String name, @Nullable Object value) {
+		return (value == null || Boolean.FALSE.equals(value)) ? Optional.empty() : Optional.of(name);
+	}
+
+	/** Changes the cluster, and takes no backup. */
+	public WebEndpointResponse<?> change(SecurityContext context, @Nullable Integer configurationId,
+			@Nullable String nodes, @Nullable Long drain, @Nullable Long takeBack, @Nullable String add,
+			@Nullable String remove, @Nullable Boolean alone) {
+		return change(context, configurationId, nodes, drain, takeBack, add, remove, alone, null, null);
+	}
+
+	WebEndpointResponse<OperationAnswer> acceptEmptyStart(SecurityContext context) {
+		return this.operations.acceptEmptyStart(nameOf(context));
 	}
 
 	/** Changes the cluster without making this node its only one. */
@@ -216,7 +273,8 @@ public class OmniPaxosEndpoint {
 			return this.operations.takeBack(who, takeBack);
 		}
 		return Operations.bad("Name nodes to 'add' or 'remove', a node to 'drain' or 'takeBack', or the next"
-				+ " configuration with 'configurationId' and 'nodes'. Or set 'alone' to true");
+				+ " configuration with 'configurationId' and 'nodes'. Or set 'alone', 'backup' or"
+				+ " 'acceptEmptyStart' to true");
 	}
 
 	private WebEndpointResponse<ConfigurationEnding> changeMembers(String who, @Nullable String add,
@@ -317,9 +375,11 @@ public class OmniPaxosEndpoint {
 	}
 
 	private LogDescriptor describe(ReplicatedLog<?> log) {
-		return LogDescriptor.of(log, (this.watch != null) ? this.watch.reason(log) : null,
+		LogDescriptor described = LogDescriptor.of(log, (this.health != null) ? this.health.reason(log) : null,
 				this.node.writing(log.name()), this.node.heldUp(log.name()), this.node.failure(log.name()),
 				this.node.transport().connections(), this.tickInterval);
+		return (this.node.transport() instanceof SharedTransport shared) ? described.among(shared.instances(log))
+				: described;
 	}
 
 	/**

@@ -5,6 +5,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -29,8 +30,9 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	OmniPaxosEndpoint omniPaxosEndpoint(OmniPaxosNode node, OmniPaxosProperties properties,
-			ObjectProvider<Replicated<?>> states, ObjectProvider<ProgressWatch> watch) {
-		return new OmniPaxosEndpoint(node, properties.tickInterval(), states::stream, watch.getIfAvailable());
+			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard) {
+		return new OmniPaxosEndpoint(node, properties.tickInterval(), states::stream, watch.health(),
+				guard.getIfAvailable());
 	}
 
 }

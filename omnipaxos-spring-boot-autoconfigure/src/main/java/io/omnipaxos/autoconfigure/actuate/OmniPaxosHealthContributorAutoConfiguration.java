@@ -1,16 +1,9 @@
 package io.omnipaxos.autoconfigure.actuate;
 
-import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.state.Replicated;
 
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -32,17 +25,9 @@ import org.springframework.context.annotation.Bean;
 public final class OmniPaxosHealthContributorAutoConfiguration {
 
 	@Bean
-	@ConditionalOnMissingBean
-	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node, OmniPaxosProperties properties,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<Replicated<?>> states) {
-		Duration round = properties.tickInterval().multipliedBy(node.config().server().electionTickTimeout());
-		return new ProgressWatch(node, scheduler, round, node.tolerance(), states.stream().toList());
-	}
-
-	@Bean
 	@ConditionalOnMissingBean(name = { "omniPaxosHealthIndicator", "omniPaxosHealthContributor" })
 	OmniPaxosHealthIndicator omniPaxosHealthContributor(OmniPaxosNode node, ProgressWatch watch) {
-		return new OmniPaxosHealthIndicator(node, watch);
+		return new OmniPaxosHealthIndicator(node, watch.health());
 	}
 
 }

@@ -3,18 +3,21 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.omnipaxos.autoconfigure.internal.ProgressWatch;
-import io.omnipaxos.autoconfigure.internal.Reason;
-import io.omnipaxos.core.ReplicaStatus;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
+
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.shared.InstanceReport;
+import io.omnipaxos.node.internal.shared.SharedTransport;
 
 /**
  * {@link HealthIndicator} for an OmniPaxos node. It is up if every log can decide and is
@@ -28,12 +31,12 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 
 	private final OmniPaxosNode node;
 
-	private final ProgressWatch watch;
+	private final NodeHealth health;
 
-	OmniPaxosHealthIndicator(OmniPaxosNode node, ProgressWatch watch) {
+	OmniPaxosHealthIndicator(OmniPaxosNode node, NodeHealth health) {
 		super("Can't determine the health of OmniPaxos");
 		this.node = node;
-		this.watch = watch;
+		this.health = health;
 	}
 
 	@Override
@@ -41,15 +44,17 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 		boolean up = true;
 		Map<String, Object> logs = new LinkedHashMap<>();
 		for (ReplicatedLog<?> log : this.node.logs()) {
-			Reason reason = this.watch.reason(log);
+			HealthReason reason = this.health.reason(log);
 			up &= reason == null || !reason.code().isDown();
-			logs.put(log.name(), details(log.status(), reason));
+			logs.put(log.name(), details(log, reason));
 		}
 		builder.status(up ? Status.UP : Status.DOWN)
 			.withDetail("cluster", this.node.clusterName())
 			.withDetail("pid", shown(this.node.config().server().pid()))
-			.withDetail("logs", logs)
-			.withDetail("disconnectedPeers", disconnectedPeers());
+			.withDetail("logs", logs);
+		if (!(this.node.transport() instanceof SharedTransport)) {
+			builder.withDetail("disconnectedPeers", disconnectedPeers());
+		}
 	}
 
 	/** Returns the members to which this node can't send messages, with the reasons. */
@@ -69,13 +74,16 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 		return (name != null) ? name : node.value();
 	}
 
-	private Map<String, Object> details(ReplicaStatus status, @Nullable Reason reason) {
+	private Map<String, Object> details(ReplicatedLog<?> log, @Nullable HealthReason reason) {
 		Map<String, Object> details = new LinkedHashMap<>();
-		NodeId leader = status.leader();
-		details.put("role", LogDescriptor.role(status));
-		if (leader != null) {
-			details.put("leader", shown(leader));
+		ReplicaStatus status = log.status();
+		if (this.node.transport() instanceof SharedTransport shared) {
+			details.put("instances", shared.instances(log).stream().map(InstanceReport::name).toList());
 		}
+		else {
+			details.put("role", LogDescriptor.role(status));
+		}
+		log.leader().ifPresent((leader) -> details.put("leader", shown(leader)));
 		details.put("decidedIndex", status.indexes().decided());
 		String next = LogDescriptor.goesOnIn(status);
 		if (next != null) {

@@ -20,10 +20,12 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.event.EventListener;
+
 import io.omnipaxos.autoconfigure.event.LeaderChangedEvent;
 import io.omnipaxos.autoconfigure.event.MembersChangedEvent;
-import io.omnipaxos.autoconfigure.internal.ProgressWatch;
-import io.omnipaxos.autoconfigure.internal.Reason;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -31,10 +33,11 @@ import io.omnipaxos.node.ReplicaMetrics;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.Transport.PeerConnection;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.node.state.Replicated;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.context.event.EventListener;
 
 /**
  * Meters of a node: the activity and progress of its logs, and the traffic with its
@@ -56,7 +59,7 @@ public class OmniPaxosMetrics implements MeterBinder {
 
 	private final Supplier<Stream<Replicated<?>>> states;
 
-	private final @Nullable ProgressWatch watch;
+	private final @Nullable NodeHealth health;
 
 	private final Queue<MeterRegistry> registries = new ConcurrentLinkedQueue<>();
 
@@ -77,10 +80,10 @@ public class OmniPaxosMetrics implements MeterBinder {
 		this(node, states, null);
 	}
 
-	OmniPaxosMetrics(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable ProgressWatch watch) {
+	OmniPaxosMetrics(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable NodeHealth health) {
 		this.node = node;
 		this.states = states;
-		this.watch = watch;
+		this.health = health;
 	}
 
 	@Override
@@ -88,8 +91,8 @@ public class OmniPaxosMetrics implements MeterBinder {
 		for (ReplicatedLog<?> log : this.node.logs()) {
 			bindCounters(log.name(), registry);
 			bindGauges(log, registry);
-			if (this.watch != null) {
-				bindReasons(log, this.watch, registry);
+			if (this.health != null) {
+				bindReasons(log, this.health, registry);
 			}
 		}
 		Stream.concat(this.states.get(), Replicated.allOn(this.node).stream())
@@ -135,7 +138,8 @@ public class OmniPaxosMetrics implements MeterBinder {
 	}
 
 	private Stream<NodeId> peers() {
-		return this.node.configuration().peersOf(this.node.config().server().pid()).stream();
+		return (this.node.transport() instanceof SharedTransport) ? Stream.empty()
+				: this.node.configuration().peersOf(this.node.config().server().pid()).stream();
 	}
 
 	/** A cluster that was found has a leader before its members change. */
@@ -214,28 +218,35 @@ public class OmniPaxosMetrics implements MeterBinder {
 		gauge(registry, log, "omnipaxos.index.compacted", "First index whose entry is kept",
 				(status) -> status.indexes().compacted());
 		gauge(registry, log, "omnipaxos.pending", "Pending appends of this node", ReplicaStatus::pending);
-		gauge(registry, log, "omnipaxos.leader", "Whether this node leads", (status) -> status.role().leads() ? 1 : 0);
 		Gauge.builder("omnipaxos.failed", this.node, (node) -> (node.failure(log.name()) != null) ? 1 : 0)
 			.description("Whether the log has stopped on this node because of a failure")
 			.tags("log", log.name())
 			.register(registry);
 		gauge(registry, log, "omnipaxos.quorum", "Whether this node has a healthy leader, or is one",
 				(status) -> status.connectivity().leader() ? 1 : 0);
-		gauge(registry, log, "omnipaxos.vote.missing", "Whether this node is a member and has no vote",
-				(status) -> (status.learner() && status.configuration().nodes().contains(status.pid())) ? 1 : 0);
+		if (this.node.transport() instanceof SharedTransport shared) {
+			gauge(registry, log, "omnipaxos.leader", "Whether this node leads", (status) -> log.isLeader() ? 1 : 0);
+			gauge(registry, log, "omnipaxos.instances", "Running instances that have the log in the database",
+					(status) -> shared.instances(log).size());
+		}
+		else {
+			gauge(registry, log, "omnipaxos.leader", "Whether this node leads",
+					(status) -> status.role().leads() ? 1 : 0);
+			gauge(registry, log, "omnipaxos.vote.missing", "Whether this node is a member and has no vote",
+					(status) -> (status.learner() && status.configuration().nodes().contains(status.pid())) ? 1 : 0);
+		}
 	}
 
-	private static void bindReasons(ReplicatedLog<?> log, ProgressWatch watch, MeterRegistry registry) {
-		Stream.of(Reason.Code.values())
-			.filter(Reason.Code::isOfHealth)
-			.forEach((code) -> Gauge.builder("omnipaxos.reason", watch, (source) -> gives(source, log, code) ? 1 : 0)
+	private static void bindReasons(ReplicatedLog<?> log, NodeHealth health, MeterRegistry registry) {
+		Stream.of(HealthCode.values())
+			.forEach((code) -> Gauge.builder("omnipaxos.reason", health, (source) -> gives(source, log, code) ? 1 : 0)
 				.description("Whether health reports this reason for the log")
 				.tags("log", log.name(), "code", code.toString())
 				.register(registry));
 	}
 
-	private static boolean gives(ProgressWatch watch, ReplicatedLog<?> log, Reason.Code code) {
-		Reason reason = watch.reason(log);
+	private static boolean gives(NodeHealth health, ReplicatedLog<?> log, HealthCode code) {
+		HealthReason reason = health.reason(log);
 		return reason != null && reason.code() == code;
 	}
 

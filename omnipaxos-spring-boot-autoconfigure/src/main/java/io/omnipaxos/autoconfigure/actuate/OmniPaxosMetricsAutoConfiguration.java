@@ -27,9 +27,8 @@ public final class OmniPaxosMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	OmniPaxosMetrics omniPaxosMetrics(OmniPaxosNode node, ObjectProvider<Replicated<?>> states,
-			ObjectProvider<ProgressWatch> watch) {
-		return new OmniPaxosMetrics(node, states::stream, watch.getIfAvailable());
+	OmniPaxosMetrics omniPaxosMetrics(OmniPaxosNode node, ObjectProvider<Replicated<?>> states, ProgressWatch watch) {
+		return new OmniPaxosMetrics(node, states::stream, watch.health());
 	}
 
 }

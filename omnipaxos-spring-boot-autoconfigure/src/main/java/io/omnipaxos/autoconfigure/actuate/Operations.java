@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,6 +16,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +36,10 @@ final class Operations {
 
 	private final Supplier<Stream<Replicated<?>>> states;
 
-	Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states) {
+	private final @Nullable EmptyStartGuard guard;
+
+	Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable EmptyStartGuard guard) {
+		this.guard = guard;
 		this.node = node;
 		this.states = states;
 	}
@@ -54,7 +59,7 @@ final class Operations {
 		logger.info("{} asked to {}", who, change);
 		return this.node.changeMembers(change, PATIENCE).whenComplete((next, failure) -> {
 			if (failure != null) {
-				logger.info("The request of {} to {} was not fulfilled: {}", who, change, failure.getMessage());
+				logger.info("{} asked to {}, which was not done: {}", who, change, failure.getMessage());
 			}
 		});
 	}
@@ -63,6 +68,30 @@ final class Operations {
 	CompletableFuture<ClusterConfig> continueAlone(String who) {
 		logger.warn("{} asked this node to continue without the other voters", who);
 		return this.node.continueAlone().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	/** Continues without the data of an earlier release, or of another cluster. */
+	WebEndpointResponse<OperationAnswer> acceptEmptyStart(String who) {
+		logger.warn("{} asked to continue without the data that is missing", who);
+		List<String> logs = this.node.acceptEmptyStart();
+		if (!logs.isEmpty()) {
+			return new WebEndpointResponse<>(
+					new OperationAnswer("The logs %s start empty once all voters have them".formatted(logs), null));
+		}
+		try {
+			return (this.guard != null && this.guard.acceptEmptyStart())
+					? new WebEndpointResponse<>(
+							new OperationAnswer("The cluster takes writes, and its projections start over", null))
+					: new WebEndpointResponse<>(
+							new OperationAnswer(null,
+									"No log is missing, and no position of a projection belongs to another cluster"),
+							CONFLICT);
+		}
+		catch (RuntimeException ex) {
+			logger.info("The request of {} to accept the empty start was not fulfilled", who, ex);
+			return new WebEndpointResponse<>(new OperationAnswer(null, ex.getMessage()),
+					WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		}
 	}
 
 	/** Runs an operation on one log. */
@@ -135,7 +164,7 @@ final class Operations {
 			String reason = (cause instanceof TimeoutException)
 					? "It is still in progress after %s seconds".formatted(PATIENCE.toSeconds())
 					: String.valueOf(cause.getMessage());
-			logger.info("The request of {} to {} was not fulfilled: {}", who, what, reason);
+			logger.info("{} asked to {}, which was not done: {}", who, what, reason);
 			return new WebEndpointResponse<>(new OperationAnswer(null, reason), CONFLICT);
 		}).join();
 	}

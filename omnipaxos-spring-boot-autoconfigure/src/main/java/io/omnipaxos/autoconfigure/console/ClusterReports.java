@@ -15,11 +15,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.PeerExchange;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
+import io.omnipaxos.node.internal.shared.InstanceReport;
+import io.omnipaxos.node.internal.shared.SharedTransport;
 
 /** Collects the reports of all nodes, but only on request. Thread-safe. */
 final class ClusterReports {
@@ -75,6 +78,18 @@ final class ClusterReports {
 		return List.copyOf(entries.values());
 	}
 
+	/** Returns the instances on a database, or {@code null} in other modes. */
+	@Nullable List<InstanceReport> instances(String log) {
+		if (this.node.transport() instanceof SharedTransport shared) {
+			return this.node.logs()
+				.stream()
+				.filter((candidate) -> candidate.name().equals(log))
+				.flatMap((known) -> shared.instances(known).stream())
+				.toList();
+		}
+		return null;
+	}
+
 	/** Returns the latest changes of the voters. */
 	List<VoterHistory.VoterChange> voterChanges() {
 		return this.here.voters().changes(System.nanoTime());
@@ -87,6 +102,9 @@ final class ClusterReports {
 
 	/** The other members, and nodes without a vote that follow the log. */
 	private Set<NodeId> peers(String log) {
+		if (this.node.transport() instanceof SharedTransport) {
+			return Set.of();
+		}
 		Set<NodeId> peers = new HashSet<>(this.node.configuration().nodes());
 		this.node.logs()
 			.stream()

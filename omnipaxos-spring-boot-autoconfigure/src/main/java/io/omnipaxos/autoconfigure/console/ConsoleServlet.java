@@ -7,11 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
-import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
-import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -21,6 +16,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
+import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.shared.InstanceReport;
 
 /** Serves the page, its data, and its operations. */
 final class ConsoleServlet extends HttpServlet {
@@ -119,7 +121,8 @@ final class ConsoleServlet extends HttpServlet {
 		String log = (wanted != null && logs.contains(wanted)) ? wanted : logs.stream().findFirst().orElse("");
 		return new Cluster(this.node.clusterName(), this.node.config().server().pid().value(),
 				this.node.configuration().configurationId(), this.writable, this.entries != null, logs, log,
-				this.reports.gather(log), this.reports.voterChanges(), CsrfHeader.of(request), this.works);
+				this.reports.gather(log), this.reports.voterChanges(), CsrfHeader.of(request), this.works,
+				this.reports.instances(log));
 	}
 
 	private void entries(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -233,7 +236,8 @@ final class ConsoleServlet extends HttpServlet {
 	 */
 	private record Cluster(String cluster, long self, int configurationId, boolean writable, boolean showsEntries,
 			List<String> logs, String log, List<ClusterReports.Entry> nodes,
-			List<VoterHistory.VoterChange> voterChanges, @Nullable CsrfHeader csrf, @Nullable Works works) {
+			List<VoterHistory.VoterChange> voterChanges, @Nullable CsrfHeader csrf, @Nullable Works works,
+			@Nullable List<InstanceReport> instances) {
 	}
 
 	/**

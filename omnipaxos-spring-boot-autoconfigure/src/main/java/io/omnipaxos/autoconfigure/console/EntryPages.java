@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.omnipaxos.autoconfigure.internal.StarterLogs;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * Reads the decided entries of a log as text, page by page. It keeps little of the log in
@@ -41,6 +44,8 @@ final class EntryPages {
 	private static final String SNAPSHOTTED = "Everything up to here is in a snapshot";
 
 	private final Map<String, EntryType<?>> types;
+
+	private final List<String> confidential = StarterLogs.names(ClassUtils.getDefaultClassLoader());
 
 	private final Duration patience;
 
@@ -140,6 +145,9 @@ final class EntryPages {
 	/** Shown as it is stored, which is JSON unless the application has its own codec. */
 	@SuppressWarnings("unchecked")
 	private String text(String log, Object value) {
+		if (this.confidential.contains(log)) {
+			return "(confidential)";
+		}
 		EntryType<Object> type = (EntryType<Object>) this.types.get(log);
 		return (type != null) ? new String(type.codec().encode(value), StandardCharsets.UTF_8) : String.valueOf(value);
 	}

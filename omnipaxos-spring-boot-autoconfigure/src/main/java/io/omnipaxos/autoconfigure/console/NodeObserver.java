@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 import io.omnipaxos.autoconfigure.console.ConsoleReport.Follower;
 import io.omnipaxos.autoconfigure.console.ConsoleReport.LogSummary;
 import io.omnipaxos.autoconfigure.internal.Lookout;
-import io.omnipaxos.autoconfigure.internal.ProgressWatch;
-import io.omnipaxos.autoconfigure.internal.Reason;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.LearnerStatus;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
@@ -19,6 +17,8 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
 import org.jspecify.annotations.Nullable;
 
 /** Records the last minutes of this node, and reports them. Thread-safe. */
@@ -37,7 +37,7 @@ final class NodeObserver extends Lookout {
 
 	private final LeaderChanges changes;
 
-	private final @Nullable ProgressWatch watch;
+	private final NodeHealth health;
 
 	private final VoterHistory voters = new VoterHistory();
 
@@ -48,14 +48,13 @@ final class NodeObserver extends Lookout {
 	 * @param node node to observe
 	 * @param scheduler runs the observation
 	 * @param changes receives changes of the leader
-	 * @param watch finds the problems of a log, or {@code null} if health is disabled
+	 * @param health finds the problems of a log
 	 */
-	NodeObserver(OmniPaxosNode node, ScheduledExecutorService scheduler, LeaderChanges changes,
-			@Nullable ProgressWatch watch) {
+	NodeObserver(OmniPaxosNode node, ScheduledExecutorService scheduler, LeaderChanges changes, NodeHealth health) {
 		super(scheduler, Duration.ofMillis(LOOK_MILLIS));
 		this.node = node;
 		this.changes = changes;
-		this.watch = watch;
+		this.health = health;
 	}
 
 	@Override
@@ -91,7 +90,7 @@ final class NodeObserver extends Lookout {
 		ReplicaStatus status = log.status();
 		LogHistory history = this.changes.historyOf(log.name());
 		ClusterConfig next = status.next();
-		Reason reason = reasonAgainst(log);
+		HealthReason reason = reasonAgainst(log);
 		return new LogSummary(status.learner() ? "learner" : status.role().part(), status.role().phase(),
 				status.connectivity().leader(), (reason != null) ? cut(reason.text()) : null,
 				this.node.failure(log.name()) != null, (next != null) ? next.toString() : null, log.indexes().decided(),
@@ -101,8 +100,8 @@ final class NodeObserver extends Lookout {
 	}
 
 	/** A warning does not make a log unhealthy. */
-	private @Nullable Reason reasonAgainst(ReplicatedLog<?> log) {
-		Reason reason = (this.watch != null) ? this.watch.reason(log) : null;
+	private @Nullable HealthReason reasonAgainst(ReplicatedLog<?> log) {
+		HealthReason reason = this.health.reason(log);
 		return (reason != null && reason.code().isDown()) ? reason : null;
 	}
 

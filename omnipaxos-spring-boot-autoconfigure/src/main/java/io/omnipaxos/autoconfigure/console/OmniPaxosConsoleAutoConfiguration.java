@@ -8,7 +8,6 @@ import io.omnipaxos.autoconfigure.actuate.OmniPaxosHealthContributorAutoConfigur
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -43,8 +42,8 @@ public final class OmniPaxosConsoleAutoConfiguration {
 	@ConditionalOnBean(OmniPaxosEndpoint.class)
 	NodeObserver omniPaxosNodeObserver(OmniPaxosNode node,
 			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, LeaderChanges changes,
-			ObjectProvider<ProgressWatch> watch) {
-		return new NodeObserver(node, scheduler, changes, watch.getIfAvailable());
+			ProgressWatch watch) {
+		return new NodeObserver(node, scheduler, changes, watch.health());
 	}
 
 	@Bean

@@ -61,6 +61,10 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			Change the class as described. docs/state.md explains what a state may contain, and docs/evolution.md \
 			what commands and their results may contain.""";
 
+	private static final String UPGRADE = """
+			Upgrade the application's parent or platform to Spring Boot 4. On earlier versions, the logs can't be kept \
+			in a database, and health does not report the node.""";
+
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
 		FailureAnalysis analysis = null;
@@ -71,6 +75,9 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 	}
 
 	private static @Nullable FailureAnalysis explain(Throwable cause) {
+		if (cause instanceof SpringBootVersionCheck.TooOldException old) {
+			return new FailureAnalysis(old.getMessage() + ".", UPGRADE, old);
+		}
 		if (cause instanceof ConfigFileException file) {
 			return new FailureAnalysis("The file %s that 'omnipaxos.config-file' names can't be used: %s."
 				.formatted(file.file(), file.problem()), file.action() + ".", file);

@@ -37,7 +37,7 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 
 	private static final String START_ELSEWHERE = """
 			Start the application in a directory to which it may write: it keeps its log in 'data/omnipaxos' there. \
-			To choose another place, give each node a number with 'omnipaxos.server.pid': see docs/configuration.md.""";
+			To keep it elsewhere, choose another cluster mode: see docs/cluster.md.""";
 
 	private static final String ENLARGE_POOL = """
 			Each log keeps a connection while the application runs, and all logs together one more. The pool needs \

@@ -44,7 +44,8 @@ class StorageIdentityFailureAnalyzer extends AbstractFailureAnalyzer<StorageIden
 
 	private static final String UNFINISHED_ACTION = """
 			Repeat the move to this storage, or set 'omnipaxos.storage' and, for a database, 'spring.datasource.url' \
-			to the storage that has the node's logs.""";
+			to the storage that has the node's logs. After a restore or a move from a 'database:', empty this storage \
+			before you repeat the command.""";
 
 	private static final String MOVED_DESCRIPTION = """
 			This node is configured as %s, but its logs were moved to another storage: %s.
@@ -53,7 +54,8 @@ class StorageIdentityFailureAnalyzer extends AbstractFailureAnalyzer<StorageIden
 
 	private static final String MOVED_ACTION = """
 			Set 'omnipaxos.storage' and, for a database, 'spring.datasource.url' to the storage that the logs were \
-			moved to. If the node does not start from there either, the move was interrupted: repeat it.""";
+			moved to, or 'omnipaxos.cluster.discovery' to 'database' if that was a 'database:'. If the node does not \
+			start from there either, the move was interrupted: repeat it.""";
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, StorageIdentityException cause) {

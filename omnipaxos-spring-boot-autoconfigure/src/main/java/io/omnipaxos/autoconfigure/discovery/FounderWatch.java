@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 
 import io.omnipaxos.autoconfigure.internal.Lookout;
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +47,7 @@ final class FounderWatch extends Lookout {
 			return;
 		}
 		this.checks++;
-		this.served = this.node.logs().isEmpty() || this.node.logs()
-			.stream()
-			.anyMatch((log) -> log.status().connectivity().leader() || log.indexes().accepted() > 0);
+		this.served = this.node.logs().isEmpty() || this.node.logs().stream().anyMatch(this::keeps);
 		if (this.served && this.checks > PATIENCE_CHECKS) {
 			AvailabilityChangeEvent.publish(this.application, LivenessState.CORRECT);
 		}
@@ -57,6 +58,13 @@ final class FounderWatch extends Lookout {
 					this.node.configuration().nodes());
 			AvailabilityChangeEvent.publish(this.application, LivenessState.BROKEN);
 		}
+	}
+
+	/** After a promise, a disk would only return to the same cluster. */
+	private boolean keeps(ReplicatedLog<?> log) {
+		ReplicaStatus status = log.status();
+		return status.connectivity().leader() || log.indexes().accepted() > 0
+				|| (!this.node.isInMemory() && !status.promise().equals(Ballot.NONE));
 	}
 
 }

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.omnipaxos.http.Discovery;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
@@ -19,6 +21,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * name, or at those of a list.
  */
 final class NamedInstances implements Discovery {
+
+	private static final Logger logger = LoggerFactory.getLogger(NamedInstances.class);
 
 	private static final Pattern DNS = Pattern.compile("dns:([A-Za-z0-9_.-]+)(?::([0-9]{1,5}))?");
 
@@ -39,10 +43,12 @@ final class NamedInstances implements Discovery {
 
 	/**
 	 * Reads the setting.
+	 * @param setting its value, in which a comma at the end means nothing
 	 * @param place where the streams of each instance arrive, except for the host
 	 * @param founders how many instances found a cluster at least
 	 */
-	static NamedInstances of(String text, StreamPlace place, int founders) {
+	static NamedInstances of(String setting, StreamPlace place, int founders) {
+		String text = setting.replaceFirst("\\s*,\\s*$", "");
 		if (text.startsWith("service:")) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.discovery", text,
 					"needs a registry of Spring Cloud, such as that of spring-cloud-starter-consul-discovery");
@@ -62,6 +68,14 @@ final class NamedInstances implements Discovery {
 							+ " write 'dns:' before it. Otherwise list them, such as kv-1:8080,kv-2:8080,kv-3:8080")
 						.formatted(founders));
 		}
+		long different = listed.stream().distinct().count();
+		if (different < founders) {
+			logger.warn(
+					"'omnipaxos.cluster.discovery' has {} addresses, but {} instances start a new cluster together. This"
+							+ " instance can only join a running cluster. To start one, list all instances, or lower"
+							+ " 'omnipaxos.cluster.founders'",
+					different, founders);
+		}
 		return new NamedInstances(text, () -> listed);
 	}
 
@@ -73,7 +87,8 @@ final class NamedInstances implements Discovery {
 			if (address.getHost() == null || !SCHEMES.contains(address.getScheme()) || address.getPort() > MAX_PORT) {
 				throw invalid(text);
 			}
-			return address;
+			return (address.getRawPath().isEmpty() && !text.endsWith("/")) ? URI.create(address + place.path())
+					: address;
 		}
 		catch (URISyntaxException | IllegalArgumentException ex) {
 			throw invalid(text);

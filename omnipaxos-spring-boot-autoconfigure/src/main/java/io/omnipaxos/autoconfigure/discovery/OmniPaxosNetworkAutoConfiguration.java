@@ -6,24 +6,27 @@ import java.util.concurrent.ScheduledExecutorService;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.http.HttpTransport;
-import io.omnipaxos.autoconfigure.internal.ClusterSearch;
-import io.omnipaxos.autoconfigure.internal.FoundNode;
-import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
+import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.http.Discovery;
 import io.omnipaxos.node.OmniPaxosNode;
 import jakarta.servlet.http.HttpServlet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
@@ -35,7 +38,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a node without a number that
- * finds the others over the network. It keeps its logs in memory.
+ * finds the others over the network. It keeps its logs in memory, or on a disk with its
+ * node ID.
  *
  * @since 0.1.0
  */
@@ -46,22 +50,24 @@ import org.springframework.core.env.Environment;
 				"io.omnipaxos.autoconfigure.rocksdb.OmniPaxosRocksDbStorageAutoConfiguration" })
 @ConditionalOnClass(HttpServlet.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@Conditional(OnNetworkDiscoveryCondition.class)
+@ConditionalOnClusterMode(ClusterMode.NETWORK)
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosNetworkProperties.class })
 @Import(SpringCloudConfiguration.class)
 public final class OmniPaxosNetworkAutoConfiguration {
-
-	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosNetworkAutoConfiguration.class);
 
 	/** As JavaScript reads it exactly. */
 	private static final long NUMBERS = 1L << 52;
 
 	@Bean
-	FoundNode omniPaxosFoundNode(OmniPaxosProperties properties, Environment environment, ListableBeanFactory beans) {
+	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties, OmniPaxosNetworkProperties network,
+			ObjectProvider<HttpTransport> transport, Discovery discovery, Environment environment,
+			ListableBeanFactory beans) {
 		checkSettings(environment);
-		NodeId self = new NodeId(1 + new SecureRandom().nextLong(NUMBERS));
-		return new FoundNode(ApplicationName.of(properties, environment, beans).cluster(), self,
-				ClusterConfig.of(1, self.value()));
+		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();
+		NodeId drawn = new NodeId(1 + new SecureRandom().nextLong(NUMBERS));
+		NodeId self = new InstanceDisk(environment).nodeId(properties.storage().type(), name, drawn);
+		return new NetworkFormation(name, self, transport::getObject, discovery, network,
+				properties.shutdown().voteTimeout());
 	}
 
 	/** A node whose number was forgotten must not begin another, empty cluster. */
@@ -75,18 +81,18 @@ public final class OmniPaxosNetworkAutoConfiguration {
 		}
 	}
 
-	/**
-	 * A vote on a disk would come back later, after another instance has replaced it.
-	 */
+	/** A database does not tell which of its nodes an instance is. */
 	@Bean
+	@Conditional(WithoutDiskCondition.class)
 	MemoryStorageFactory omniPaxosNetworkStorage(OmniPaxosProperties properties) {
 		OmniPaxosProperties.Storage.Type type = properties.storage().type();
 		if (type != null && type != OmniPaxosProperties.Storage.Type.MEMORY) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.storage.type", type,
-					"must be 'memory' for instances that 'omnipaxos.cluster.discovery' finds. For another storage, give"
-							+ " each node a number with 'omnipaxos.server.pid'");
+					"must be 'file', 'rocksdb' or 'memory' for instances that find each other on a network, and has to"
+							+ " be set at build time in an application that is processed ahead of time. To keep the"
+							+ " logs in the application's database, set 'omnipaxos.cluster.discovery' to 'database'");
 		}
-		return Instance.memory(properties.storage().memory().maxBytes());
+		return MemoryStorages.create(properties.storage().memory().maxBytes());
 	}
 
 	@Bean
@@ -98,23 +104,35 @@ public final class OmniPaxosNetworkAutoConfiguration {
 	}
 
 	@Bean
-	ClusterSearch omniPaxosClusterSearch(HttpTransport transport, Discovery discovery,
-			OmniPaxosNetworkProperties network, OmniPaxosProperties properties) {
-		if (!transport.provesPeers()) {
-			logger.warn("Instances can't authenticate each other: any client that reaches their web servers can change"
-					+ " the data. Set 'omnipaxos.transport.secret' to the same secret for all");
-		}
-		return new ClusterSearch(
-				(node) -> transport.find(node, discovery, network.foundersOrVoters(), network.voters()),
-				(builder) -> builder.voters(network.voters(), network.replaceAfter()),
-				properties.shutdown().voteTimeout());
-	}
-
-	@Bean
 	@Lazy(false)
 	FounderWatch omniPaxosFounderWatch(OmniPaxosNode node,
 			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ApplicationContext application) {
 		return new FounderWatch(node, scheduler, application);
+	}
+
+	@Bean
+	@Lazy(false)
+	VoteAfterStart omniPaxosVoteAfterStart(OmniPaxosNode node, ApplicationContext application) {
+		return new VoteAfterStart(node, application, VoteAfterStart.LONGEST_RUNNERS);
+	}
+
+	/** Matches unless the auto-configuration of a directory provides the storage. */
+	static class WithoutDiskCondition extends NoneNestedConditions {
+
+		WithoutDiskCondition() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnProperty(name = "omnipaxos.storage.type", havingValue = "file")
+		static class OnFiles {
+
+		}
+
+		@ConditionalOnProperty(name = "omnipaxos.storage.type", havingValue = "rocksdb")
+		static class OnRocksDb {
+
+		}
+
 	}
 
 }

@@ -11,14 +11,17 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * Cluster of instances that find each other over the network.
  *
- * @param founders Number of instances that start a new cluster together. By default, that
- * of the voters. More than half of the replicas if all can start at once.
- * @param voters Number of instances that vote. 3 survive the loss of one, 5 that of two.
+ * @param founders Number of instances that start a new cluster together. By default, the
+ * number of voters. Set it to the number of replicas.
+ * @param voters Number of instances that vote. Three voters tolerate one failure, and
+ * five tolerate two.
  * @param replaceAfter How long a voter may be away before another instance votes instead.
+ * @param machine Machine or zone of this instance. The votes are spread over as many as
+ * possible. By default, each instance counts as a separate machine.
  */
 @ConfigurationProperties("omnipaxos.cluster")
 record OmniPaxosNetworkProperties(@Nullable Integer founders, @DefaultValue("3") int voters,
-		@DefaultValue("10s") Duration replaceAfter) {
+		@DefaultValue("10s") Duration replaceAfter, @Nullable String machine) {
 
 	OmniPaxosNetworkProperties {
 		check(founders == null || founders > 0, "founders", founders, "must be positive");

@@ -1,6 +1,6 @@
 /**
- * Finds the other instances of an application that has no number for each of them. On one
- * machine, they share a directory. Begin with {@code LocalDirectory}, which says how.
+ * Forms the cluster of an application that has no node ID in its settings: in a test, in
+ * a directory on one machine, or on a network.
  */
 @NullMarked
 package io.omnipaxos.autoconfigure.discovery;

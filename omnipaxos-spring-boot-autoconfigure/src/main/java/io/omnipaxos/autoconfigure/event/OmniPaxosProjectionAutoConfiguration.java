@@ -1,13 +1,18 @@
 package io.omnipaxos.autoconfigure.event;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.lock.OmniPaxosLockAutoConfiguration;
+import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.event.Effect;
 import io.omnipaxos.spring.event.Effects;
 import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.event.Projections;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -15,8 +20,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that follows states and logs for the
@@ -26,6 +33,7 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = { OmniPaxosAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class })
 @ConditionalOnBean(OmniPaxosNode.class)
+@EnableConfigurationProperties(OmniPaxosProjectionProperties.class)
 public final class OmniPaxosProjectionAutoConfiguration {
 
 	@Bean
@@ -40,6 +48,14 @@ public final class OmniPaxosProjectionAutoConfiguration {
 	@ConditionalOnMissingBean
 	Effects omniPaxosEffects(ConfigurableListableBeanFactory beans, ObjectProvider<ClusterLocks> locks) {
 		return new Effects(beans, locks);
+	}
+
+	@Bean
+	@ConditionalOnBean({ ClusterFormation.class, StorageFactory.class })
+	EmptyStartGuard omniPaxosEmptyStartGuard(OmniPaxosProjectionProperties properties, OmniPaxosNode node,
+			ProgressWatch watch, ClusterFormation formation, StorageFactory storage, Environment environment) {
+		return new EmptyStartGuard(node, watch.health(),
+				Origins.of(formation, storage, Surroundings.of(environment), properties.acceptEmptyStart()));
 	}
 
 }

@@ -4,10 +4,12 @@ import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.StorageDirectory;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.storage.file.FileStorageFactory;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -37,9 +39,13 @@ public final class OmniPaxosFileStorageAutoConfiguration {
 
 		@Bean
 		FileStorageFactory omniPaxosStorageFactory(OmniPaxosFileStorageProperties properties,
-				OmniPaxosProperties nodeProperties, OmniPaxosConfig config) {
-			return new FileStorageFactory(StorageDirectory.of(TYPE, properties.path()), nodeProperties.cluster().name(),
-					config.server().pid());
+				OmniPaxosProperties nodeProperties, OmniPaxosConfig config,
+				ObjectProvider<ClusterFormation> formation) {
+			String cluster = formation.stream()
+				.map(ClusterFormation::clusterName)
+				.findFirst()
+				.orElse(nodeProperties.cluster().name());
+			return new FileStorageFactory(StorageDirectory.of(TYPE, properties.path()), cluster, config.server().pid());
 		}
 
 	}

@@ -7,6 +7,7 @@ import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
+import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
 import io.omnipaxos.http.PeerStreamServer;
 import io.omnipaxos.http.PeerStreamValve;
 import io.omnipaxos.node.OmniPaxosConfig;
@@ -106,6 +107,12 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 				new RunningRequests(properties.path()));
 		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
 		return registration;
+	}
+
+	@Bean
+	@ConditionalOnBean(HttpTransport.class)
+	OtherClusterCheck omniPaxosOtherClusterCheck(HttpTransport transport) {
+		return transport.streams()::awaitNoOtherCluster;
 	}
 
 	@Bean(STREAMS_LIFECYCLE)

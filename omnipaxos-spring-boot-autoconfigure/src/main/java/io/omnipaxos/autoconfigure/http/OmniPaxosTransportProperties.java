@@ -34,8 +34,8 @@ import org.springframework.util.unit.DataSize;
  * At least four election timeouts.
  * @param reconnect When a broken stream is opened again.
  * @param closeTimeout Maximum time for peers to close their streams when this node stops.
- * @param port Separate port for the streams between nodes, which is faster than the
- * application's web server.
+ * @param port Separate port for the streams between nodes, which takes slightly less
+ * processor time than Tomcat.
  * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.transport")
@@ -149,7 +149,7 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 	 * @param bundle Name of the SSL bundle for connections to peers. If it has a key,
 	 * this node accepts only peers that show a certificate.
 	 * @param peerNames Subject alternative names, one of which the certificate of a peer
-	 * must have. {pid} is replaced by its number. By default, the host of its address.
+	 * must have. {pid} is replaced by its ID. By default, the host of its address.
 	 */
 	public record Ssl(@Nullable String bundle, @DefaultValue List<String> peerNames) {
 

@@ -4,11 +4,13 @@ import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.StorageDirectory;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.storage.rocksdb.RocksDbStorageFactory;
 import org.rocksdb.RocksDB;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -38,9 +40,14 @@ public final class OmniPaxosRocksDbStorageAutoConfiguration {
 
 		@Bean
 		RocksDbStorageFactory omniPaxosStorageFactory(OmniPaxosRocksDbProperties properties,
-				OmniPaxosProperties nodeProperties, OmniPaxosConfig config) {
-			return new RocksDbStorageFactory(StorageDirectory.of("rocksdb", properties.path()),
-					nodeProperties.cluster().name(), config.server().pid());
+				OmniPaxosProperties nodeProperties, OmniPaxosConfig config,
+				ObjectProvider<ClusterFormation> formation) {
+			String cluster = formation.stream()
+				.map(ClusterFormation::clusterName)
+				.findFirst()
+				.orElse(nodeProperties.cluster().name());
+			return new RocksDbStorageFactory(StorageDirectory.of("rocksdb", properties.path()), cluster,
+					config.server().pid());
 		}
 
 	}

@@ -3,7 +3,7 @@ package io.omnipaxos.autoconfigure.web;
 import java.util.Locale;
 import java.util.Objects;
 
-import io.omnipaxos.autoconfigure.internal.Reason.Code;
+import io.omnipaxos.autoconfigure.internal.RequestCode;
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.CompactionException;
 import io.omnipaxos.core.LogSealedException;
@@ -14,6 +14,8 @@ import io.omnipaxos.node.PartlyAppendedException;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.WritesRefusedException;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.MissingDataException;
 import io.omnipaxos.node.state.AnswerUnknownException;
 import io.omnipaxos.node.state.RequestIdReusedException;
 import io.omnipaxos.node.state.StateStatus.Condition;
@@ -52,15 +54,18 @@ public class OmniPaxosProblemAdvice {
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> refused(AppendRefusedException ex, HttpMethod method) {
 		if (ex instanceof NoQuorumException) {
-			return unavailable(Code.NO_QUORUM, NOT_WRITTEN, 2, ex, method);
+			return unavailable(HealthCode.NO_QUORUM, NOT_WRITTEN, 2, ex, method);
+		}
+		if (ex instanceof MissingDataException missing) {
+			return unavailable(missing.code(), NOT_WRITTEN, 10, ex, method);
 		}
 		if (ex instanceof WritesRefusedException) {
-			return unavailable(Code.SECOND_CLUSTER, NOT_WRITTEN, 10, ex, method);
+			return unavailable(HealthCode.SECOND_CLUSTER, NOT_WRITTEN, 10, ex, method);
 		}
 		if (ex instanceof OverloadedException) {
-			return unavailable(Code.OVERLOADED, NOT_WRITTEN, 1, ex, method);
+			return unavailable(RequestCode.OVERLOADED, NOT_WRITTEN, 1, ex, method);
 		}
-		return (ex instanceof LogSealedException) ? unavailable(Code.SEALED, NOT_WRITTEN, 10, ex, method)
+		return (ex instanceof LogSealedException) ? unavailable(RequestCode.SEALED, NOT_WRITTEN, 10, ex, method)
 				: stopped(NOT_WRITTEN, ex, method);
 	}
 
@@ -71,25 +76,25 @@ public class OmniPaxosProblemAdvice {
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> partlyAppended(PartlyAppendedException ex, HttpMethod method) {
-		return unavailable(Code.SEALED, "partly-written", 10, ex, method);
+		return unavailable(RequestCode.SEALED, "partly-written", 10, ex, method);
 	}
 
 	/** A subscription that has not failed was closed, because this node is stopping. */
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> notApplying(SubscriptionEndedException ex, HttpMethod method) {
-		return (ex.getCause() != null) ? unavailable(Code.NOT_APPLYING, UNKNOWN, 10, ex, method)
+		return (ex.getCause() != null) ? unavailable(RequestCode.NOT_APPLYING, UNKNOWN, 10, ex, method)
 				: stopped(UNKNOWN, ex, method);
 	}
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> notApplying(StateUnavailableException ex, HttpMethod method) {
-		return unavailable(Code.NOT_APPLYING, NOT_WRITTEN, 10, ex, method);
+		return unavailable(RequestCode.NOT_APPLYING, NOT_WRITTEN, 10, ex, method);
 	}
 
 	/** The same request returns the result if it has a request id. */
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> answerUnknown(AnswerUnknownException ex, HttpMethod method) {
-		return unavailable(Code.ANSWER_UNKNOWN, "written", 1, ex, method);
+		return unavailable(RequestCode.ANSWER_UNKNOWN, "written", 1, ex, method);
 	}
 
 	@ExceptionHandler
@@ -109,7 +114,7 @@ public class OmniPaxosProblemAdvice {
 		if (method == HttpMethod.GET) {
 			throw ex;
 		}
-		return unavailable(Code.TIMED_OUT, UNKNOWN, 2,
+		return unavailable(RequestCode.TIMED_OUT, UNKNOWN, 2,
 				new OutcomeUnknownException("The request was not answered in time, and may still be executed"), method);
 	}
 
@@ -146,7 +151,7 @@ public class OmniPaxosProblemAdvice {
 		if (!isHttp2()) {
 			answer.header(HttpHeaders.CONNECTION, "close");
 		}
-		return answer.body(problem(Code.STOPPED, outcome, ex, method));
+		return answer.body(problem(RequestCode.STOPPED, outcome, ex, method));
 	}
 
 	/**
@@ -161,7 +166,7 @@ public class OmniPaxosProblemAdvice {
 				&& request.getProtocol().startsWith("HTTP/2");
 	}
 
-	private static ResponseEntity<ProblemDetail> unavailable(Code reason, String outcome, int retryAfterSeconds,
+	private static ResponseEntity<ProblemDetail> unavailable(Enum<?> reason, String outcome, int retryAfterSeconds,
 			RuntimeException ex, HttpMethod method) {
 		return answer(retryAfterSeconds).body(problem(reason, outcome, ex, method));
 	}
@@ -171,7 +176,7 @@ public class OmniPaxosProblemAdvice {
 			.header(HttpHeaders.RETRY_AFTER, Integer.toString(retryAfterSeconds));
 	}
 
-	private static ProblemDetail problem(Code reason, String outcome, RuntimeException ex, HttpMethod method) {
+	private static ProblemDetail problem(Enum<?> reason, String outcome, RuntimeException ex, HttpMethod method) {
 		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, ex.getMessage());
 		problem.setProperty("code", code(reason, ex).toString());
 		problem.setProperty("reason", reason.toString());
@@ -182,13 +187,13 @@ public class OmniPaxosProblemAdvice {
 	}
 
 	/** Returns the code that health reports, if it is more specific than the reason. */
-	private static Code code(Code reason, RuntimeException ex) {
+	private static Enum<?> code(Enum<?> reason, RuntimeException ex) {
 		Throwable cause = ex.getCause();
 		if (ex instanceof ReplicaStoppedException && cause != null) {
-			return Code.of(cause);
+			return HealthCode.of(cause);
 		}
 		Condition condition = (ex instanceof StateUnavailableException unavailable) ? unavailable.condition() : null;
-		return (condition != null) ? Objects.requireNonNullElse(Code.of(condition), reason) : reason;
+		return (condition != null) ? Objects.<Enum<?>>requireNonNullElse(HealthCode.of(condition), reason) : reason;
 	}
 
 }

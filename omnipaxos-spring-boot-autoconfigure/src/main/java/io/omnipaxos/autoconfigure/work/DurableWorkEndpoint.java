@@ -3,22 +3,35 @@ package io.omnipaxos.autoconfigure.work;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
+import io.omnipaxos.node.state.RequestIdReusedException;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.StepStatus;
+import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -27,17 +40,27 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * {@link Endpoint @Endpoint} that shows the works of durable methods, and retries,
+ * {@link Endpoint @Endpoint} that shows the workflows of durable methods, and retries,
  * cancels and answers them.
  *
  * @since 0.1.0
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
+@RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
+		DurableWorkEndpoint.One.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
 
 	private static final int SHOWN = 100;
+
+	private static final int MAX_PAGE = 1000;
+
+	/** Keeps the digits of decimal numbers. */
+	static final JsonMapper JSON = JsonMapper.builder()
+		.enable(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+		.build();
 
 	private static final int PATIENCE_SECONDS = 20;
 
@@ -53,72 +76,180 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Returns how many works there are, and a hundred of those in each state.
+	 * Returns how many workflows there are, and a hundred of those in each state.
 	 * @param id id of the only one to return, or {@code null}
 	 */
-	@ReadOperation
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> works(@Nullable String id) {
-		DurableWork work = this.methods.work();
-		if (work == null) {
-			return null;
-		}
-		try {
-			return new WebEndpointResponse<>(found(work, id));
-		}
-		catch (CompletionException ex) {
-			return failed(ex);
-		}
-	}
-
-	private static Works found(DurableWork work, @Nullable String id) {
-		// The console shows them in this order.
-		Map<State, List<WorkStatus>> works = new LinkedHashMap<>();
-		if (id != null) {
-			await(work.status(id)).ifPresent((found) -> works.put(found.state(), List.of(found)));
-		}
-		else {
-			for (State state : List.of(State.FAILED, State.STUCK, State.WAITING, State.RUNNING)) {
-				works.put(state, await(work.list(state, SHOWN)));
-			}
-		}
-		return new Works(await(work.count()), works);
+		return read((work) -> new Works(await(work.count()),
+				(id != null) ? byState(await(work.status(id)).stream().toList()) : overview(work)));
 	}
 
 	/**
-	 * Changes a work.
-	 * @param operation {@code retry}, {@code cancel} or {@code answer}
-	 * @param name name of the answer
-	 * @param value the answer: a string, a number or a boolean
+	 * Returns one workflow with its steps, a page of those that a filter selects, or a
+	 * hundred in each state.
+	 * @param id id of the only one to return
+	 * @param prefix beginning of the ids
+	 * @param after last id of the previous page
+	 * @param limit size of the page, 100 by default
 	 */
-	@WriteOperation
-	public @Nullable WebEndpointResponse<OperationAnswer> operate(String id, String operation, @Nullable String name,
-			@Nullable Object value) {
+	@ReadOperation
+	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
+			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String after, @Nullable Integer limit) {
+		if (id != null) {
+			return read((work) -> one(work, id));
+		}
+		if (Stream.of(state, method, prefix, step, after, limit).allMatch(Objects::isNull)) {
+			return works(null);
+		}
+		int most = Objects.requireNonNullElse(limit, SHOWN);
+		if (most < 1 || most > MAX_PAGE) {
+			return invalid("The 'limit' must be 1 to %s".formatted(MAX_PAGE));
+		}
+		return read((work) -> {
+			List<WorkStatus> found = await(work.list(filter(state, method, prefix, step), after, most + 1));
+			return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
+					(found.size() > most) ? found.get(most - 1).id() : null);
+		});
+	}
+
+	private @Nullable WebEndpointResponse<? extends OperationResponseBody> read(
+			Function<DurableWork, OperationResponseBody> query) {
 		DurableWork work = this.methods.work();
 		if (work == null) {
 			return null;
 		}
-		logger.info("An operator asked to {} a work", ForeignText.of(operation));
 		try {
-			return switch (operation) {
-				case "retry" -> answer(work.retry(id), "The work continues");
-				case "cancel" -> answer(work.cancel(id), "The work is being undone");
-				case "answer" -> (name == null || value == null) ? refuse("'answer' needs a 'name' and a 'value'")
-						: await(work.answer(id, name, value)) ? done("The work has the answer")
-								: refuse("The work has another answer");
-				default -> refuse("The operation must be 'retry', 'cancel' or 'answer'");
-			};
+			return new WebEndpointResponse<>(query.apply(work));
 		}
 		catch (CompletionException ex) {
 			return failed(ex);
+		}
+	}
+
+	private static Map<State, List<WorkStatus>> overview(DurableWork work) {
+		// The console shows them in this order.
+		Map<State, List<WorkStatus>> works = new LinkedHashMap<>();
+		for (State state : List.of(State.FAILED, State.STUCK, State.WAITING, State.RUNNING)) {
+			works.put(state, await(work.list(state, SHOWN)));
+		}
+		return works;
+	}
+
+	private static One one(DurableWork work, String id) {
+		List<WorkStatus> found = await(work.status(id)).stream().toList();
+		return new One(await(work.count()), byState(found), found.isEmpty() ? List.of() : await(work.steps(id)));
+	}
+
+	private static Map<State, List<WorkStatus>> byState(List<WorkStatus> works) {
+		return works.stream()
+			.collect(Collectors.groupingBy(WorkStatus::state, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	private static WorkFilter filter(@Nullable State state, @Nullable String method, @Nullable String prefix,
+			@Nullable String step) {
+		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(prefix, ""));
+		filter = (state != null) ? filter.inState(state) : filter;
+		filter = (method != null) ? filter.ofMethod(method) : filter;
+		return (step != null) ? filter.atStep(step) : filter;
+	}
+
+	/**
+	 * Changes a workflow.
+	 * @param operation {@code retry}, {@code cancel}, {@code answer} or {@code send}
+	 * @param name name of the answer or message
+	 * @param value the answer or message
+	 */
+	public @Nullable WebEndpointResponse<OperationAnswer> operate(String id, String operation, @Nullable String name,
+			@Nullable Object value) {
+		return write(operation, (work) -> operate(work, id, operation, name, value, null));
+	}
+
+	/**
+	 * Changes a workflow, or retries those that a filter selects.
+	 * @param operation {@code retry}, {@code cancel}, {@code answer}, {@code send} or
+	 * {@code retry-all}
+	 * @param name name of the answer or message
+	 * @param value the answer or message: a string, a number or a boolean
+	 * @param json the answer or message as the text of its JSON, instead of the value
+	 * @param messageId lets a message be sent again without being stored twice
+	 */
+	@WriteOperation
+	public @Nullable WebEndpointResponse<OperationAnswer> change(String operation, @Nullable String id,
+			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
+			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step) {
+		if (operation.equals("retry-all") != (id == null)) {
+			return invalid("'retry-all' has no 'id', and all other operations need one");
+		}
+		if (id == null) {
+			return write(operation, (work) -> done(
+					"Workflows that continue: " + await(work.retry(filter(state, method, prefix, step)))));
+		}
+		return write(operation,
+				(work) -> operate(work, id, operation, name, (json != null) ? parse(json) : value, messageId));
+	}
+
+	private static @Nullable JsonNode parse(String json) {
+		JsonNode value = JSON.readTree(json);
+		return (value.isNull() || value.isMissingNode()) ? null : value;
+	}
+
+	private @Nullable WebEndpointResponse<OperationAnswer> write(String operation,
+			Function<DurableWork, WebEndpointResponse<OperationAnswer>> change) {
+		DurableWork work = this.methods.work();
+		if (work == null) {
+			return null;
+		}
+		logger.info("An operator asked to {} a workflow", ForeignText.of(operation));
+		try {
+			return change.apply(work);
+		}
+		catch (CompletionException ex) {
+			return failed(ex);
+		}
+		catch (JacksonException ex) {
+			return invalid("The value is no JSON: " + ex.getOriginalMessage());
 		}
 		catch (IllegalArgumentException ex) {
 			return refuse(String.valueOf(ex.getMessage()));
 		}
 	}
 
+	private static WebEndpointResponse<OperationAnswer> operate(DurableWork work, String id, String operation,
+			@Nullable String name, @Nullable Object value, @Nullable String messageId) {
+		return switch (operation) {
+			case "retry" -> answer(work.retry(id), "The workflow continues");
+			case "cancel" -> answer(work.cancel(id), "The workflow is being undone");
+			case "answer",
+					"send" ->
+				(name == null || value == null) ? refuse("'%s' needs a 'name' and a 'value'".formatted(operation))
+						: operation
+							.equals("answer")
+									? delivered(work.answer(id, name, value), "answer", "has another one")
+									: delivered(
+											work.send(id, name, value,
+													Objects.requireNonNullElse(messageId,
+															UUID.randomUUID().toString())),
+											"message", "is being undone");
+			default -> refuse("The operation must be 'retry', 'cancel', 'answer', 'send' or 'retry-all'");
+		};
+	}
+
+	private static WebEndpointResponse<OperationAnswer> delivered(CompletableFuture<Boolean> future, String what,
+			String otherwise) {
+		return await(future) ? done("The workflow has the " + what)
+				: refuse(("The %s does not count. The workflow %s, no longer waits, or waits for another type, which"
+						+ " the log names")
+					.formatted(what, otherwise));
+	}
+
 	private static WebEndpointResponse<OperationAnswer> answer(CompletableFuture<Void> future, String done) {
 		await(future);
 		return done(done);
+	}
+
+	private static WebEndpointResponse<OperationAnswer> invalid(String reason) {
+		return new WebEndpointResponse<>(new OperationAnswer(null, reason), WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
 	private static WebEndpointResponse<OperationAnswer> done(String done) {
@@ -130,12 +261,14 @@ public class DurableWorkEndpoint {
 	}
 
 	private static WebEndpointResponse<OperationAnswer> failed(CompletionException ex) {
-		String reason = (ex.getCause() instanceof TimeoutException)
+		Throwable cause = Objects.requireNonNullElse(ex.getCause(), ex);
+		String reason = (cause instanceof TimeoutException)
 				? "The cluster has not answered within %s seconds. A change that was requested may still follow"
 					.formatted(PATIENCE_SECONDS)
-				: String.valueOf(ex.getCause().getMessage());
-		return (ex.getCause() instanceof WorkRefusedException) ? refuse(reason)
-				: new WebEndpointResponse<>(new OperationAnswer(null, reason), SERVICE_UNAVAILABLE);
+				: String.valueOf(cause.getMessage());
+		return (cause instanceof WorkRefusedException || cause instanceof IllegalArgumentException
+				|| cause instanceof RequestIdReusedException) ? refuse(reason)
+						: new WebEndpointResponse<>(new OperationAnswer(null, reason), SERVICE_UNAVAILABLE);
 	}
 
 	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
@@ -143,13 +276,27 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Description of all works.
+	 * Description of all workflows.
 	 *
-	 * @param count how many works are in each state
+	 * @param count how many workflows are in each state
 	 * @param works some of them
 	 */
 	public record Works(Map<State, Integer> count,
 			Map<State, List<WorkStatus>> works) implements OperationResponseBody {
+	}
+
+	/**
+	 * Some of the workflows that a filter selects.
+	 *
+	 * @param next what to pass as {@code after} for the next page, if there is one
+	 */
+	record Page(Map<State, Integer> count, Map<State, List<WorkStatus>> works,
+			@Nullable String next) implements OperationResponseBody {
+	}
+
+	/** A workflow with its steps. */
+	record One(Map<State, Integer> count, Map<State, List<WorkStatus>> works,
+			List<StepStatus> steps) implements OperationResponseBody {
 	}
 
 }

@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the endpoint and the meter of
@@ -32,6 +33,18 @@ public final class OmniPaxosWorkActuatorAutoConfiguration {
 		@ConditionalOnAvailableEndpoint
 		DurableWorkEndpoint omniPaxosWorkEndpoint(DurableMethods methods) {
 			return new DurableWorkEndpoint(methods);
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(RequestBodyAdviceAdapter.class)
+		@ConditionalOnAvailableEndpoint(DurableWorkEndpoint.class)
+		static class WithWebMvc {
+
+			@Bean
+			RecordAnswers omniPaxosRecordAnswers() {
+				return new RecordAnswers();
+			}
+
 		}
 
 	}

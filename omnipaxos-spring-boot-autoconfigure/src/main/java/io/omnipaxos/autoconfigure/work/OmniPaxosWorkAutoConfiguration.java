@@ -13,6 +13,7 @@ import io.omnipaxos.spring.work.ObservedSteps;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkRunner;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,8 +22,10 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for methods with
@@ -38,15 +41,21 @@ public final class OmniPaxosWorkAutoConfiguration {
 	/** For tests that control the time. */
 	private static final String CLOCK = "omniPaxosClock";
 
+	private static final String MAPPER = "omniPaxosJsonMapper";
+
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean
-	WorkRunner omniPaxosWorkRunner(OmniPaxosNode node, ClusterLocks locks, BeanFactory beans) {
+	WorkRunner omniPaxosWorkRunner(OmniPaxosNode node, ClusterLocks locks, BeanFactory beans, Environment environment) {
 		LateLogs.add(node, WorkRunner.log(), "DurableWork");
 		WorkRunner runner = beans.containsBean(CLOCK)
 				? new WorkRunner(node, locks, beans.getBean(CLOCK, InstantSource.class)) : new WorkRunner(node, locks);
 		runner.trace(new ObservedSteps(
 				beans.getBeanProvider(ObservationRegistry.class).getIfAvailable(() -> ObservationRegistry.NOOP)));
+		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));
+		if (beans.containsBean(MAPPER)) {
+			runner.mapper(beans.getBean(MAPPER, JsonMapper.class));
+		}
 		return runner;
 	}
 

@@ -24,7 +24,7 @@ record WorkMetrics(DurableMethods methods,
 		if (work != null) {
 			for (State state : List.of(State.RUNNING, State.WAITING, State.STUCK, State.FAILED)) {
 				Gauge.builder("omnipaxos.works", work, (works) -> count(works, state))
-					.description("Works of durable methods")
+					.description("Workflows of durable methods")
 					.tag("state", state.name().toLowerCase(Locale.ROOT))
 					.register(this.registry);
 			}

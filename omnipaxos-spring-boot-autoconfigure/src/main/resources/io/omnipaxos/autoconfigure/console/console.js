@@ -2,7 +2,7 @@ import { h, morph } from './dom.js';
 import { entries } from './entries.js';
 import { request } from './request.js';
 import { view } from './view.js';
-import { readWorks } from './works.js';
+import { readWorks, worksFilter } from './works.js';
 
 const PERIOD_MILLIS = 1000;
 
@@ -67,9 +67,22 @@ const QUESTIONS = {
 		fields: [number('node', 'Its pid')] }),
 	cancel: ({ work }) => ({ title: `Cancel ${work}?`, text: 'Its method undoes what it has done. This can\'t be reversed.' }),
 	answer: ({ work, step }) => ({ title: `Answer ${work}?`, text: 'The first answer counts.',
-		fields: [{ name: 'name', label: 'Name of the answer', value: step, required: true },
-			{ name: 'value', label: 'Answer: a text, a number, true or false', required: true }] }),
+		fields: delivery('answer', step) }),
+	send: ({ work, step }) => ({ title: `Send a message to ${work}?`, text: 'It takes its messages in their order.',
+		fields: delivery('message', step) }),
+	'retry-all': ({ state }) => ({ title: 'Retry all these workflows?',
+		text: `This retries every workflow that the filter selects and that is ${state?.toLowerCase() ?? 'failed or stuck'}, also on other pages.` }),
 };
+
+function delivery(what, step) {
+	return [{ name: 'name', label: `Name of the ${what}`, value: step, required: true },
+		{ name: 'value', label: 'A text, a number, true, false, or a record as a JSON object', required: true }];
+}
+
+/** The endpoint takes a record as the text of its JSON. */
+function ofWorks(work, { value, ...answer }) {
+	return { ...(work ? { id: work } : worksFilter()), ...answer, [value?.trim().startsWith('{') ? 'json' : 'value']: value };
+}
 
 function number(name, label) {
 	return { name, label, inputmode: 'numeric', pattern: '[0-9]+', required: true };
@@ -101,10 +114,11 @@ async function act(button) {
 		return;
 	}
 	button.disabled = true;
+	const isOfWorks = Boolean(work) || operation === 'retry-all';
 	try {
-		const { message, done } = await request(work ? cluster.works.path : 'operation', { method: 'POST',
+		const { message, done } = await request(isOfWorks ? cluster.works.path : 'operation', { method: 'POST',
 			headers: { 'Content-Type': 'application/json', ...(cluster.csrf && { [cluster.csrf.name]: cluster.csrf.token }) },
-			body: JSON.stringify({ operation, ...(work ? { id: work } : { log: cluster.log, node: pid }), ...answer }) });
+			body: JSON.stringify({ operation, ...(isOfWorks ? ofWorks(work, answer) : { log: cluster.log, node: pid, ...answer }) }) });
 		tell(message ?? `${done}.`, 'good');
 	}
 	catch (failure) {
@@ -121,6 +135,7 @@ document.addEventListener('click', (event) => {
 	}
 });
 addEventListener('hashchange', refresh);
+addEventListener('workschange', refresh);
 
 async function run() {
 	if (!document.hidden) {

@@ -147,17 +147,17 @@ function rate(samples, name) {
 		: Math.max(0, (value - values[i - 1]) * 1000 / samples.periodMillis)));
 }
 
-function charts(nodes) {
+function charts(nodes, ownStorage = true) {
 	const told = nodes.filter((node) => node.fresh && node.log);
 	if (told.length === 0) {
 		return null;
 	}
 	const period = told[0].log.samples.periodMillis;
 	const line = (node, values) => ({ name: label(node.name), color: node.color, values });
-	return h('section', { class: 'three', 'aria-label': 'The last minutes' },
+	return h('section', { class: ownStorage ? 'three' : 'two', 'aria-label': 'The last minutes' },
 		chart('Decided entries per second', told.map((node) => line(node, rate(node.log.samples, 'decided'))), period, count),
 		chart('Average time of an append', told.map((node) => line(node, node.log.samples.appendMillis)), period, span),
-		chart('Average time of a synced write', told.map((node) => line(node, node.log.samples.writeMillis)), period, span));
+		ownStorage && chart('Average time of a synced write', told.map((node) => line(node, node.log.samples.writeMillis)), period, span));
 }
 
 function leaderOf(change, nodes) {
@@ -225,10 +225,42 @@ function tabs(cluster, logName) {
 		cluster.logs.map((name) => h('a', { href: `#${encodeURIComponent(name)}`, 'aria-current': name === logName ? 'page' : null }, name)));
 }
 
+function instances(cluster) {
+	const furthest = Math.max(0, ...cluster.instances.map((instance) => instance.index));
+	return h('div', { class: 'card scroll' }, h('h2', {}, 'Instances'),
+		h('table', { class: 'instances' }, h('thead', {}, h('tr', {}, ['Instance', 'Started', 'Position', 'Behind', ''].map((title) => h('th', { scope: 'col' }, title)))),
+			h('tbody', {}, cluster.instances.map((instance) => h('tr', {},
+				h('td', {}, instance.name, instance.self && h('small', {}, ' (this page)')),
+				h('td', {}, new Date(instance.startedMillis).toLocaleString()),
+				h('td', {}, count(instance.index)), h('td', {}, count(furthest - instance.index)),
+				h('td', { class: 'soft' }, instance.leads ? 'submits scheduled commands' : ''))))),
+		h('p', { class: 'soft' }, 'Other instances report their positions every two seconds. The charts and listeners are those of this one.'));
+}
+
+/** Instances on a database have no votes and no connections, and send no reports. */
+function databaseView(cluster, nodes) {
+	const log = nodes[0].log;
+	return h('main', {},
+		h('header', {}, h('h1', {}, cluster.cluster),
+			h('small', {}, `log ${cluster.log} · in the database · ${counted(cluster.instances.length, 'instance')}`),
+			tabs(cluster, cluster.log),
+			h('p', { class: `verdict ${log.reason ? 'bad' : 'good'}`, role: 'status' },
+				log.reason ? `${log.reason}.` : 'This instance reaches the database, and is up to date.')),
+		works(cluster),
+		h('section', {}, instances(cluster)),
+		charts(nodes, false),
+		h('section', {}, subscriptions(nodes)),
+		cluster.writable && h('section', {}, h('div', { class: 'card' }, h('h2', {}, 'The whole log'),
+			h('div', { class: 'row' }, h('button', { 'data-do': 'snapshot' }, 'Take a snapshot')))));
+}
+
 /** The whole page but for the entries, which do not change by themselves. */
 export function view(cluster) {
 	const logName = cluster.log;
 	const nodes = pictures(cluster);
+	if (cluster.instances) {
+		return databaseView(cluster, nodes);
+	}
 	const { kind, text } = verdict(nodes);
 	return h('main', {},
 		h('header', {}, h('h1', {}, cluster.cluster),

@@ -4,14 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.event.MembersChangedEvent;
-import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -25,6 +23,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.health.NodeHealth;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -90,6 +89,21 @@ class ActuatorAutoConfigurationTests {
 			.run((context) -> assertThat(context).doesNotHaveBean(OmniPaxosHealthIndicator.class));
 	}
 
+	/** Two alerts depend on this meter. */
+	@Test
+	void reasonsAreMeasuredWithoutTheHealthIndicator() {
+		this.deserted.withPropertyValues("management.health.omnipaxos.enabled=false")
+			.withBean(SimpleMeterRegistry.class)
+			.run((context) -> {
+				SimpleMeterRegistry registry = context.getBean(SimpleMeterRegistry.class);
+				context.getBean(OmniPaxosMetrics.class).bindTo(registry);
+
+				Awaitility.await()
+					.until(() -> registry.get("omnipaxos.reason").tag("code", "new-cluster").gauge().value() == 1);
+				assertThat(registry.get("omnipaxos.reason").tag("code", "storage-failed").gauge().value()).isZero();
+			});
+	}
+
 	@Test
 	void theEndpointDescribesTheNodeAndItsLogs() {
 		this.alone.run((context) -> {
@@ -143,9 +157,8 @@ class ActuatorAutoConfigurationTests {
 	void aNodeThatIsNotStartedIsDown() {
 		this.alone.run((context) -> {
 			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
-			ProgressWatch notStarted = new ProgressWatch(node, context.getBean(ScheduledExecutorService.class),
-					Duration.ofSeconds(1), Duration.ofSeconds(6), List.of());
-			assertThat(health(new OmniPaxosHealthIndicator(node, notStarted))).returns(Status.DOWN, Health::getStatus)
+			assertThat(health(new OmniPaxosHealthIndicator(node, new NodeHealth(node))))
+				.returns(Status.DOWN, Health::getStatus)
 				.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
 					.contains("code=not-started"));
 		});
@@ -196,14 +209,14 @@ class ActuatorAutoConfigurationTests {
 			ReplicatedLog<String> log = context.getBean(Words.class).log;
 			OmniPaxosEndpoint endpoint = context.getBean(OmniPaxosEndpoint.class);
 			assertThat(log.append("a")).succeedsWithin(PATIENCE);
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 
 			storage.hang();
 			try {
 				CompletableFuture<Appended> waiting = log.append("b");
 				Awaitility.await()
 					.atMost(PATIENCE)
-					.untilAsserted(() -> assertThat(NodeHealth.of(context)).returns(Status.DOWN, Health::getStatus)
+					.untilAsserted(() -> assertThat(ReportedHealth.of(context)).returns(Status.DOWN, Health::getStatus)
 						.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
 							.contains("code=storage-stalled")));
 				assertThat(endpoint.log("words")).extracting(LogDescriptor::writingMillis)
@@ -215,7 +228,7 @@ class ActuatorAutoConfigurationTests {
 				storage.answer();
 			}
 
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(endpoint.log("words")).returns(null, LogDescriptor::writingMillis)
 				.returns(2L, LogDescriptor::decidedIndex);
 		});
@@ -229,14 +242,14 @@ class ActuatorAutoConfigurationTests {
 		this.alone.withBean(StorageFactory.class, () -> storage).withBean(SimpleMeterRegistry.class).run((context) -> {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
 			context.getBean(OmniPaxosMetrics.class).bindTo(registry);
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			storage.hang();
 			context.getBean(Words.class).log.append("a").thenRun(() -> await(goOn));
 			storage.answer();
 			try {
 				Awaitility.await()
 					.atMost(PATIENCE)
-					.untilAsserted(() -> assertThat(NodeHealth.of(context)).returns(Status.DOWN, Health::getStatus)
+					.untilAsserted(() -> assertThat(ReportedHealth.of(context)).returns(Status.DOWN, Health::getStatus)
 						.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
 							.contains("role=follower", "code=thread-blocked")));
 				assertThat(registry.get("omnipaxos.leader").gauge().value()).isZero();
@@ -253,7 +266,7 @@ class ActuatorAutoConfigurationTests {
 				goOn.countDown();
 			}
 
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(registry.get("omnipaxos.quorum").gauge().value()).isOne();
 			assertThat(registry.get("omnipaxos.reason").gauges()).allMatch((gauge) -> gauge.value() == 0);
 			assertThat(context.getBean(OmniPaxosEndpoint.class).log("words")).returns(null,

@@ -59,9 +59,9 @@ class CatchingUpTests {
 		.withUserConfiguration(Words.class)
 		.withBean(StorageFactory.class, () -> this.storage)
 		.withBean(Transport.class, () -> new Starving(this.network.transport(), this.starved))
-		.withPropertyValues("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1,2,3",
-				"omnipaxos.election-timeout=50ms", "omnipaxos.resend-timeout=100ms",
-				"omnipaxos.shutdown.hand-over-timeout=0s", "management.endpoints.web.exposure.include=omnipaxos");
+		.withPropertyValues("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1,2,3", "omnipaxos.election-timeout=1s",
+				"omnipaxos.resend-timeout=100ms", "omnipaxos.shutdown.hand-over-timeout=0s",
+				"management.endpoints.web.exposure.include=omnipaxos");
 
 	private List<OmniPaxosNode> others;
 
@@ -71,8 +71,9 @@ class CatchingUpTests {
 		this.others.forEach(OmniPaxosNode::start);
 	}
 
+	/** A pause must not cause an election, which the starved node could not follow. */
 	private OmniPaxosNode node(long pid) {
-		ServerConfig server = ServerConfig.of(new NodeId(pid)).withLeaderPriority(1).withElectionTickTimeout(5);
+		ServerConfig server = ServerConfig.of(new NodeId(pid)).withLeaderPriority(1).withElectionTickTimeout(100);
 		return OmniPaxosNode.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2, 3), server))
 			.storage(new MemoryStorageFactory("node-" + pid, 0))
 			.transport(this.network.transport())
@@ -88,8 +89,15 @@ class CatchingUpTests {
 	@Test
 	void aNodeThatComesBackIsUpOnceItHasWhatTheOthersHave() {
 		this.contextRunner.run((context) -> {
+			OmniPaxosEndpoint endpoint = context.getBean(OmniPaxosEndpoint.class);
+			ReportedHealth.awaitUp(context, PATIENCE);
+			// A node that has led before its restart would follow no one.
+			this.others.get(1).log(Words.words()).tryBecomeLeader();
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(endpoint.log("words")).returns(3L, LogDescriptor::leader));
 			append("before");
-			NodeHealth.awaitUp(context, PATIENCE);
+			Awaitility.await().until(() -> endpoint.log("words").decidedIndex() == 1);
+			ReportedHealth.awaitUp(context, PATIENCE);
 		});
 		for (int entry = 0; entry < 5; entry++) {
 			append("meanwhile");
@@ -102,14 +110,17 @@ class CatchingUpTests {
 				.atMost(PATIENCE)
 				.untilAsserted(() -> assertThat(endpoint.log("words")).returns(true, LogDescriptor::quorumConnected));
 			assertThat(endpoint.log("words")).returns("follower", LogDescriptor::role)
-				.returns("accept", LogDescriptor::phase)
-				.returns(1L, LogDescriptor::decidedIndex);
-			assertThat(NodeHealth.of(context)).returns(Status.DOWN, Health::getStatus)
-				.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
-					.contains("code=catching-up", "since the start; 5 entries behind"));
+				.returns("accept", LogDescriptor::phase);
+			// It may have stopped before it had stored that the first entry is decided.
+			long behind = 6 - endpoint.log("words").decidedIndex();
+			assertThat(behind).isBetween(5L, 6L);
+			assertThat(ReportedHealth.of(context)).returns(Status.DOWN, Health::getStatus);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
+					.contains("code=catching-up", "since the start; %s entries behind".formatted(behind)));
 
 			this.starved.set(false);
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(endpoint.log("words")).returns(6L, LogDescriptor::decidedIndex);
 		});
 	}
@@ -118,7 +129,7 @@ class CatchingUpTests {
 	@Test
 	void aTrimOfLogsInMemoryIsWarnedOf(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			append("trimmed");
 			Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
 				this.others.forEach((other) -> other.log(Words.words()).trim());

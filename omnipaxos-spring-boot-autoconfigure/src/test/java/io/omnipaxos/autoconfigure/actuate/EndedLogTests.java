@@ -69,8 +69,8 @@ class EndedLogTests {
 			.withThrowableThat()
 			.havingCause()
 			.isInstanceOf(LogSealedException.class);
-		NodeHealth.awaitUp(context, PATIENCE);
-		assertThat(NodeHealth.of(context).getDetails()).extractingByKey("logs", map(String.class, Map.class))
+		ReportedHealth.awaitUp(context, PATIENCE);
+		assertThat(ReportedHealth.of(context).getDetails()).extractingByKey("logs", map(String.class, Map.class))
 			.extractingByKey("words", map(String.class, Object.class))
 			.containsEntry("stopped", true)
 			.containsEntry("goesOnIn", NEXT.toString());

@@ -72,7 +72,7 @@ class FailingStorageTests {
 			assertThat(log(context).append("d")).succeedsWithin(PATIENCE).isEqualTo(new Appended(1));
 			assertThat(log(context).readDecidedSuffix(0))
 				.hasValue(List.of(new LogEntry.Decided<>(0, "a"), new LogEntry.Decided<>(1, "d")));
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 		});
 	}
 
@@ -95,7 +95,7 @@ class FailingStorageTests {
 			application.run((context) -> {
 				assertThat(log(context).append("d")).succeedsWithin(PATIENCE);
 				assertThat(log(context).read(0)).hasValue(new LogEntry.Decided<>(0, "a"));
-				NodeHealth.awaitUp(context, PATIENCE);
+				ReportedHealth.awaitUp(context, PATIENCE);
 			});
 		}
 	}
@@ -122,7 +122,7 @@ class FailingStorageTests {
 	}
 
 	private static void assertDown(ApplicationContext context, String... reasons) {
-		Health health = NodeHealth.of(context);
+		Health health = ReportedHealth.of(context);
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health.getDetails().get("logs")).asString().contains(reasons);
 	}

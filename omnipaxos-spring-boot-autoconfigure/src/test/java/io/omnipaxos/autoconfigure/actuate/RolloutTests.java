@@ -61,15 +61,15 @@ class RolloutTests {
 	void aLogThatMostNodesDoNotHaveYetTakesNoNodeOutOfService() {
 		LongStream.of(2, 3).forEach((pid) -> start(pid, NewVersion.old()));
 		this.contextRunner.run((context) -> {
-			NodeHealth.awaitUp(context, PATIENCE);
-			assertThat(NodeHealth.of(context).getDetails().get("logs")).asString()
+			ReportedHealth.awaitUp(context, PATIENCE);
+			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
 				.contains("code=new-log", "starts once nodes 2, 3 have it");
 
 			stopTheOthers();
 			LongStream.of(2, 3).forEach((pid) -> start(pid, NewVersion.old(), NewVersion.added()));
 			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
 			assertThat(node.log(NewVersion.added()).awaitDecided(0)).succeedsWithin(PATIENCE);
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(node.log(NewVersion.added()).append("first")).succeedsWithin(PATIENCE);
 		});
 	}
@@ -89,7 +89,7 @@ class RolloutTests {
 		start(2, storages.get(2), NewVersion.old(), NewVersion.added());
 
 		this.contextRunner.withBean(StorageFactory.class, () -> storages.get(1)).run((context) -> {
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			this.others.remove(0).stop(Duration.ZERO);
 			OmniPaxosNode waiting = context.getBean(OmniPaxosNode.class);
 			await().until(() -> waiting.log(NewVersion.old())
@@ -98,7 +98,7 @@ class RolloutTests {
 				.stream()
 				.noneMatch((peer) -> peer.pid().equals(new NodeId(3)) && peer.connected()));
 			assertThat(waiting.isAwaited(NewVersion.added().name())).isTrue();
-			assertThat(NodeHealth.of(context).getDetails().get("logs")).asString()
+			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
 				.contains("code=new-log", "starts once all members have it");
 			start(3, storages.get(3), NewVersion.old(), NewVersion.added());
 			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
@@ -119,8 +119,8 @@ class RolloutTests {
 		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
 
 		this.contextRunner.withBean(StorageFactory.class, () -> storages.get(1)).run((context) -> {
-			NodeHealth.awaitUp(context, PATIENCE);
-			assertThat(NodeHealth.of(context).getDetails().get("logs")).asString()
+			ReportedHealth.awaitUp(context, PATIENCE);
+			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
 				.contains("code=new-log", "starts once nodes 2, 3 have it");
 
 			stopTheOthers();
@@ -165,7 +165,7 @@ class RolloutTests {
 				OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
 				assertThat(node.log(NewVersion.old()).append("first")).succeedsWithin(PATIENCE);
 				await().pollDelay(node.tolerance().multipliedBy(2)).untilAsserted(() -> {
-					Health health = NodeHealth.of(context);
+					Health health = ReportedHealth.of(context);
 					assertThat(health.getDetails().get("logs")).asString()
 						.contains("code=wrong-storage", "another log than nodes 2, 3");
 					assertThat(health.getStatus()).isEqualTo(Status.DOWN);

@@ -57,20 +57,20 @@ class StateReadinessTests {
 				.limit(3)
 				.toList();
 			assertThat(answers).allSatisfy((answer) -> assertThat(answer).succeedsWithin(PATIENCE));
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 		});
 
 		this.contextRunner.run((context) -> {
 			Count.TURNS.release(2);
 			Awaitility.await()
 				.atMost(PATIENCE)
-				.untilAsserted(() -> assertThat(NodeHealth.of(context)).returns(Status.DOWN, Health::getStatus)
+				.untilAsserted(() -> assertThat(ReportedHealth.of(context)).returns(Status.DOWN, Health::getStatus)
 					.extracting((health) -> String.valueOf(health.getDetails().get("logs")))
 					.asString()
 					.contains("code=state-loading", "2 of 3 entries are applied"));
 
 			Count.TURNS.release(1);
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(context.getBean(Shop.class).sales().readLocal((it) -> it.count)).succeedsWithin(PATIENCE)
 				.isEqualTo(3);
 		});
@@ -80,11 +80,11 @@ class StateReadinessTests {
 	@Test
 	void aStateThatFallsBehindLaterTakesNoNodeOutOfService() {
 		this.contextRunner.run((context) -> {
-			NodeHealth.awaitUp(context, PATIENCE);
+			ReportedHealth.awaitUp(context, PATIENCE);
 			Replicated<Sales> sales = context.getBean(Shop.class).sales();
 			CompletableFuture<Integer> waiting = sales.submit(new Count());
 			Awaitility.await().atMost(PATIENCE).until(() -> sales.log().indexes().decided() == 1);
-			assertThat(NodeHealth.of(context).getStatus()).isEqualTo(Status.UP);
+			assertThat(ReportedHealth.of(context).getStatus()).isEqualTo(Status.UP);
 
 			Count.TURNS.release();
 			assertThat(waiting).succeedsWithin(PATIENCE);
@@ -94,7 +94,7 @@ class StateReadinessTests {
 	@Test
 	void aMockInTheStatesPlaceHasNoSay() {
 		this.contextRunner.withBean("mock", Replicated.class, () -> Mockito.mock(Replicated.class))
-			.run((context) -> NodeHealth.awaitUp(context, PATIENCE));
+			.run((context) -> ReportedHealth.awaitUp(context, PATIENCE));
 	}
 
 	@Test
@@ -106,9 +106,9 @@ class StateReadinessTests {
 		this.contextRunner.withBean("mock", Replicated.class, () -> state)
 			.withBean("notes", EntryType.class, () -> EntryType.ofBytes("notes"))
 			.run((context) -> {
-				NodeHealth.awaitUp(context, PATIENCE);
-				assertThat(String.valueOf(NodeHealth.of(context).getDetails().get("logs"))).contains("code=clock-off",
-						"reason=the clock of node 3 is off");
+				ReportedHealth.awaitUp(context, PATIENCE);
+				assertThat(String.valueOf(ReportedHealth.of(context).getDetails().get("logs")))
+					.contains("code=clock-off", "reason=the clock of node 3 is off");
 			});
 	}
 
@@ -125,7 +125,7 @@ class StateReadinessTests {
 			.withUserConfiguration(Export.class)
 			.run((context) -> Awaitility.await()
 				.atMost(PATIENCE)
-				.untilAsserted(() -> assertThat(NodeHealth.of(context)).returns(Status.DOWN, Health::getStatus)
+				.untilAsserted(() -> assertThat(ReportedHealth.of(context)).returns(Status.DOWN, Health::getStatus)
 					.extracting((health) -> String.valueOf(health.getDetails().get("logs")))
 					.asString()
 					.contains("omnipaxos.locks", "has an entry of kind")));

@@ -115,7 +115,7 @@ class ConsoleTests {
 	@ValueSource(strings = { "null", "{}", "[]", "\"lead\"", "{\"operation\":null}", "{\"operation\":\"add\"}",
 			"{\"operation\":\"remove\"}", "{\"operation\":\"drain\",\"node\":-1}",
 			"{\"operation\":\"lead\",\"log\":\"keyValue\",\"node\":-1}" })
-	void whatMakesNoSenseIsRefusedWithAReason(String body) {
+	void consoleRefusesInvalidInputWithAReason(String body) {
 		HttpResponse<String> answer = cluster.post(1, CONSOLE + "/operation", body);
 
 		assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
@@ -130,7 +130,7 @@ class ConsoleTests {
 			''        | null
 			/keyValue | {"operation":"lead","node":-1}
 			""")
-	void soItIsByTheEndpoint(String path, String body) {
+	void endpointRefusesInvalidInputWithAReason(String path, String body) {
 		HttpResponse<String> answer = cluster.post(1, "/actuator/omnipaxos" + path, body);
 
 		assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);

@@ -14,6 +14,7 @@ import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.health.NodeHealth;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class ClusterReportsTests {
 				return CompletableFuture
 					.completedFuture(JsonMapper.shared().writeValueAsBytes(new ConsoleReport(true, null)));
 			});
-			NodeObserver observer = new NodeObserver(here, this.scheduler, new LeaderChanges(), null);
+			NodeObserver observer = new NodeObserver(here, this.scheduler, new LeaderChanges(), new NodeHealth(here));
 			ClusterReports reports = new ClusterReports(here, observer);
 			observer.start();
 			Awaitility.await()

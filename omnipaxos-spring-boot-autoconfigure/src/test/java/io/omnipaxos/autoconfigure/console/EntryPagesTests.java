@@ -1,6 +1,11 @@
 package io.omnipaxos.autoconfigure.console;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.autoconfigure.console.EntryPages.Row;
+import io.omnipaxos.autoconfigure.internal.StarterLogs;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -28,6 +34,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +56,25 @@ class EntryPagesTests {
 					new Row(1, "gone", "Everything up to here is in a snapshot"),
 					new Row(2, "value", "{\"text\":\"c\"}"));
 			assertThat(pages.read(log, null, "C\"").entries()).containsExactly(new Row(2, "value", "{\"text\":\"c\"}"));
+		}
+	}
+
+	@Test
+	void entriesOfAStarterAreNeitherShownNorFound(@TempDir Path jar) throws IOException {
+		Files.writeString(Files.createDirectories(jar.resolve("META-INF/spring"))
+			.resolve(StarterLogs.class.getName() + ".imports"), TYPE.name());
+		ClassLoader usual = Thread.currentThread().getContextClassLoader();
+		try (URLClassLoader withStarter = new URLClassLoader(new URL[] { jar.toUri().toURL() }, usual);
+				OmniPaxosNode node = start(TYPE, new MemoryStorageFactory("n1", 0))) {
+			ReplicatedLog<Word> log = node.log(TYPE);
+			log.append(new Word("secret")).join();
+			Thread.currentThread().setContextClassLoader(withStarter);
+			EntryPages pages = new EntryPages(List.of(TYPE), Duration.ZERO);
+			assertThat(pages.read(log, null, null).entries()).containsExactly(new Row(0, "value", "(confidential)"));
+			assertThat(pages.read(log, null, "secret").entries()).isEmpty();
+		}
+		finally {
+			Thread.currentThread().setContextClassLoader(usual);
 		}
 	}
 

@@ -217,7 +217,7 @@ class FailureAnalyzerTests {
 		run(WebApplicationType.NONE, storage).close();
 		assertThat(output).contains(
 				"This storage contains the log string, but no type of the application has this name",
-				"@ReplicatedEntry(name = \"string\")");
+				"@ReplicatedState(name = \"string\")", "@ReplicatedEntry(name = \"string\")");
 	}
 
 	@ParameterizedTest
@@ -270,7 +270,7 @@ class FailureAnalyzerTests {
 	}
 
 	@Test
-	void beginningOfALogThatIsNotThere(CapturedOutput output) {
+	void begunInWithAnUnknownLogFailsTheStart(CapturedOutput output) {
 		assertFails("spring.main.sources", OneLog.class.getName(), "omnipaxos.cluster.begun-in.strng", 2);
 		assertThat(output).contains("APPLICATION FAILED TO START",
 				"The property 'omnipaxos.cluster.begun-in.strng' can't be '2'.",

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
+import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -88,7 +89,7 @@ class FounderWatchTests {
 		return OmniPaxosNode
 			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2),
 					ServerConfig.of(new NodeId(pid)).withElectionTickTimeout(10)))
-			.storage(Instance.memory(Long.MAX_VALUE))
+			.storage(MemoryStorages.create(Long.MAX_VALUE))
 			.transport(this.network.transport())
 			.log(WORDS)
 			.build();

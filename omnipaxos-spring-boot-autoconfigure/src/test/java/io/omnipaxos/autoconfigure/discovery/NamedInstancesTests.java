@@ -1,13 +1,18 @@
 package io.omnipaxos.autoconfigure.discovery;
 
 import java.net.URI;
-import java.util.stream.IntStream;
+import java.time.Duration;
+import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,12 +23,34 @@ class NamedInstancesTests {
 	private static final StreamPlace PLACE = new StreamPlace("http", 8080, "/shop");
 
 	/** The JVM would answer from its cache. */
-	@Test
-	void eachLookupUsesAnotherSpelling() {
-		DnsName name = new DnsName("shop-peers");
+	@ParameterizedTest
+	@CsvSource({ "shop-peers, 500", "Shop-Peers.svc, 500", "app, 4000" })
+	void spellingsChangeEvenlyAndReturnOnlyAfterHalfAMinute(String typed, long periodMillis) {
+		DnsName name = new DnsName(typed);
 
-		assertThat(IntStream.range(0, 60).mapToObj(name::spelling)).doesNotHaveDuplicates()
-			.allSatisfy((spelling) -> assertThat(spelling).isEqualToIgnoringCase("shop-peers"));
+		assertThat(LongStream.rangeClosed(0, 30_000 / periodMillis)
+			.mapToObj((period) -> name.spelling(Duration.ofMillis(50_000 + period * periodMillis))))
+			.doesNotHaveDuplicates()
+			.allSatisfy((spelling) -> assertThat(spelling).isEqualToIgnoringCase(typed));
+	}
+
+	@Test
+	void anAddressWithASchemeHasThePathOfThisInstanceUnlessItEndsWithASlash() throws Exception {
+		assertThat(NamedInstances.of("http://kv-1:81,http://kv-2/", PLACE, 2).addresses())
+			.containsExactly(URI.create("http://kv-1:81/shop"), URI.create("http://kv-2"));
+	}
+
+	@Test
+	void aCommaAtTheEndMeansNothing() {
+		assertThat(NamedInstances.of("dns:shop-peers, ", PLACE, 3)).hasToString("dns:shop-peers");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void fewerAddressesThanFoundersAreNamedInAWarning(CapturedOutput output) {
+		NamedInstances.of("kv-1,kv-2,kv-2", PLACE, 3);
+
+		assertThat(output).contains("has 2 addresses", "can only join");
 	}
 
 	@Test

@@ -98,6 +98,21 @@ class OmniPaxosDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
+	void aContainerWithADatabaseServerIsToldToUseIt() {
+		assertRefused("must be 'database'", KUBERNETES, "spring.datasource.url=jdbc:h2:tcp://127.0.0.1:1/shop");
+		assertRefused("must be 'dns:'", KUBERNETES, "spring.datasource.url=jdbc:h2:mem:shop");
+	}
+
+	/** Each machine would be a cluster. */
+	@Test
+	void aMisplacedSettingForTheModeIsNoticed() {
+		assertRefused("is probably meant by 'omnipaxos.cluster.discovery.dns'",
+				"omnipaxos.cluster.discovery.dns=shop-peers");
+		assertRefused("is probably meant by 'omnipaxos.pid'", "omnipaxos.pid=2");
+		assertRefused("because 'omnipaxos.cluster.founders' is set", "omnipaxos.cluster.founders=3");
+	}
+
+	@Test
 	void aMissingNumberIsNoticed() {
 		assertRefused("because 'omnipaxos.cluster.nodes' is set", "omnipaxos.cluster.nodes=1,2,3");
 		assertRefused("because 'omnipaxos.storage.type' is set", "omnipaxos.storage.type=jdbc");

@@ -5,10 +5,15 @@ import java.util.Map;
 
 import io.omnipaxos.http.Discovery;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -50,6 +55,20 @@ class ServiceInstancesTests {
 	}
 
 	@Test
+	void anInstanceKnowsItsAddressBeforeTheRegistryNamesIt() {
+		this.contextRunner.withBean(Registration.class, () -> new OwnRegistration("kv-9", 8089))
+			.run((context) -> assertThat(context.getBean(Discovery.class).ownAddress())
+				.contains(URI.create("http://kv-9:8089")));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void eurekasHealthCheckIsNamedInAWarning(CapturedOutput output) {
+		this.contextRunner.withPropertyValues("eureka.client.healthcheck.enabled=true")
+			.run((context) -> assertThat(output).contains("Eureka hides instances"));
+	}
+
+	@Test
 	void blanksAroundASettingHaveNoMeaning() {
 		Map<String, Object> variables = Map.of("OMNIPAXOS_CLUSTER_DISCOVERY", " service:shop ");
 		this.contextRunner
@@ -63,6 +82,14 @@ class ServiceInstancesTests {
 	void otherDiscoveryDoesNotAskSpringCloud() {
 		this.contextRunner.withPropertyValues("omnipaxos.cluster.discovery=kv-1,kv-2")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(Discovery.class));
+	}
+
+	private static final class OwnRegistration extends DefaultServiceInstance implements Registration {
+
+		OwnRegistration(String host, int port) {
+			super(host, "shop", host, port, false);
+		}
+
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.omnipaxos.autoconfigure.work;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -84,7 +85,7 @@ class DurableWorkEndpointTests {
 		assertThat(JsonPath.<String>read(get(id), "$.works.WAITING[0].step")).isEqualTo("approval");
 
 		assertThat(post(Map.of("id", id, "operation", "answer", "name", "approval", "value", "true")).body())
-			.contains("The work has the answer");
+			.contains("The workflow has the answer");
 		awaitStatus(id, "DONE", null);
 		assertThat(post(Map.of("id", id, "operation", "cancel"))).returns(409, HttpResponse::statusCode)
 			.extracting(HttpResponse::body)
@@ -102,10 +103,57 @@ class DurableWorkEndpointTests {
 		assertThat(JsonPath.<Map<String, ?>>read(all, "$.works").keySet()).containsExactly("FAILED", "STUCK", "WAITING",
 				"RUNNING");
 
-		assertThat(post(Map.of("id", "broken", "operation", "retry")).body()).contains("The work continues");
+		assertThat(post(Map.of("id", "broken", "operation", "retry")).body()).contains("The workflow continues");
 		awaitStatus("broken", "FAILED", "java.lang.IllegalStateException: it is broken");
-		assertThat(post(Map.of("id", "broken", "operation", "cancel")).body()).contains("The work is being undone");
+		assertThat(post(Map.of("id", "broken", "operation", "cancel")).body()).contains("The workflow is being undone");
 		awaitStatus("broken", "CANCELLED", "it was cancelled");
+	}
+
+	@Test
+	void anOperatorPostsRecordsAndSeesTheSteps() throws Exception {
+		DurableWork work = application.getBean(DurableWork.class);
+		work.start("review", Orders::review, "book").join();
+		awaitStatus("review", "WAITING", "waits for an answer");
+		Map<String, Object> request = new HashMap<>(Map.of("id", "review", "operation", "answer", "name", "first"));
+		request.put("value", Map.of("by", "Zoë", "amount", "much"));
+		assertThat(post(request).statusCode()).isEqualTo(409);
+		request.put("value", Map.of("by", "Zoë", "amount", new BigDecimal("0.10")));
+		assertThat(post(request).statusCode()).isEqualTo(200);
+		assertThat(post(Map.of("id", "review", "operation", "send", "name", "more", "json", "{")).statusCode())
+			.isEqualTo(400);
+		assertThat(post(Map.of("id", "review", "operation", "send", "name", "more", "json", "{\"by\":\"Ann\"}")).body())
+			.contains("The workflow has the message");
+
+		assertThat(work.result("review", String.class)).succeedsWithin(20, TimeUnit.SECONDS)
+			.isEqualTo("Review[by=Zoë, amount=0.10] Ann");
+		assertThat(JsonPath.<List<String>>read(get("review"), "$.steps[*].name")).containsExactly("first", "more#1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "null", "" })
+	void jsonWithoutAValueIsNoAnswer(String json) throws Exception {
+		String id = "empty-" + json;
+		start(id, "book");
+		awaitStatus(id, "WAITING", "waits for an answer");
+		assertThat(post(Map.of("id", id, "operation", "answer", "name", "approval", "json", json)).body())
+			.contains("'answer' needs a 'name' and a 'value'");
+	}
+
+	@Test
+	void anOperatorPagesThroughWorkflowsAndRetriesAll() throws Exception {
+		List<String> ids = List.of("page-1", "page-2", "page-3");
+		ids.forEach((id) -> start(id, "book"));
+		ids.forEach((id) -> awaitStatus(id, "WAITING", "waits for an answer"));
+		String query = "?state=waiting&prefix=page-&method=orders.fulfil&limit=2";
+		String first = send(HttpRequest.newBuilder(uri(query))).body();
+		assertThat(JsonPath.<List<String>>read(first, "$.works.WAITING[*].id")).containsExactly("page-1", "page-2");
+		String second = send(HttpRequest.newBuilder(uri(query + "&after=" + JsonPath.read(first, "$.next")))).body();
+		assertThat(JsonPath.<List<String>>read(second, "$.works.WAITING[*].id")).containsExactly("page-3");
+		assertThat(send(HttpRequest.newBuilder(uri("?limit=0"))).statusCode()).isEqualTo(400);
+
+		assertThat(post(Map.of("operation", "retry-all", "state", "waiting", "prefix", "page-")).body())
+			.contains("Workflows that continue: 3");
+		assertThat(post(Map.of("operation", "retry")).statusCode()).isEqualTo(400);
 	}
 
 	/** Nothing limits the attempts to undo it, so it does not fail. */
@@ -126,8 +174,8 @@ class DurableWorkEndpointTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			retry  | 409 | There is no work 'none'
-			dance  | 409 | The operation must be 'retry', 'cancel' or 'answer'
+			retry  | 409 | There is no workflow 'none'
+			dance  | 409 | The operation must be 'retry', 'cancel', 'answer', 'send' or 'retry-all'
 			answer | 409 | 'answer' needs a 'name' and a 'value'
 			       | 400 |
 			""")
@@ -172,9 +220,9 @@ class DurableWorkEndpointTests {
 	}
 
 	private static void awaitStatus(String id, String state, String reason) {
-		Awaitility.await().atMost(20, TimeUnit.SECONDS).untilAsserted(() -> {
-			List<Map<String, Object>> works = JsonPath.read(get(id), "$.works." + state);
-			assertThat(works).singleElement()
+		Awaitility.await().untilAsserted(() -> {
+			Map<String, List<Map<String, Object>>> works = JsonPath.read(get(id), "$.works");
+			assertThat(works.get(state)).singleElement()
 				.returns(id, (work) -> work.get("id"))
 				.returns(reason, (work) -> work.get("reason"));
 		});
@@ -229,7 +277,15 @@ class DurableWorkEndpointTests {
 
 	}
 
+	record Review(String by, BigDecimal amount) {
+	}
+
 	static class Orders {
+
+		@Durable
+		String review(String sku, Steps steps) {
+			return steps.await("first", Review.class) + " " + steps.next("more", Review.class).by();
+		}
 
 		@Durable
 		void fulfil(String sku, Steps steps) {

@@ -113,6 +113,15 @@ class KvClient {
 		return operate("actuator/omnipaxos/" + log, Map.of("operation", "snapshot"));
 	}
 
+	/** Asks for a backup, and discards it. */
+	boolean givesBackup() throws IOException, InterruptedException {
+		HttpRequest request = request("POST", "actuator/omnipaxos", JSON.writeValueAsBytes(Map.of("backup", true)))
+			.header("Content-Type", "application/json")
+			.timeout(OPERATION_TIMEOUT)
+			.build();
+		return this.http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+	}
+
 	/** Starts an operation of the cluster that takes some time. */
 	Answer operate(Map<String, ?> what) throws IOException {
 		return operate("actuator/omnipaxos", what);

@@ -14,7 +14,7 @@ class WaitingWritesTests {
 	private final WaitingWrites writes = new WaitingWrites(2);
 
 	@Test
-	void thoseBeyondTheBoundAreNotBegun() {
+	void writesBeyondTheLimitAreRefused() {
 		this.writes.admit(CompletableFuture::new);
 		this.writes.admit(CompletableFuture::new);
 

@@ -15,7 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the application of the README with the configuration of the README, except that
+ * Runs the application of the manual with the configuration of the README, except that
  * the cluster is this one node.
  */
 class TutorialTests {

@@ -1,13 +1,16 @@
 package io.omnipaxos.sample.kv.order;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.sample.kv.order.Bank.DeclinedException;
 import io.omnipaxos.sample.kv.stock.GiveBack;
 import io.omnipaxos.sample.kv.stock.Inventory;
 import io.omnipaxos.sample.kv.stock.Reservation;
 import io.omnipaxos.sample.kv.stock.Reserve;
 import io.omnipaxos.work.Durable;
+import io.omnipaxos.work.StepFailedException;
 import io.omnipaxos.work.Steps;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +24,8 @@ class Orders {
 	private static final Logger logger = LoggerFactory.getLogger(Orders.class);
 
 	private final Replicated<Inventory> inventory;
+
+	private final Bank bank = new Bank();
 
 	Orders(Replicated<Inventory> inventory) {
 		this.inventory = inventory;
@@ -37,12 +42,26 @@ class Orders {
 		if (!steps.run("reserve", Reservation.class, (key) -> reserve(order, number)).accepted()) {
 			return Outcome.SOLD_OUT;
 		}
-		if (steps.await("payment", String.class, Duration.ofMinutes(10)).isEmpty()) {
+		Optional<String> payment = steps.await("payment", String.class, Duration.ofMinutes(10));
+		if (payment.isEmpty() || !collect(payment.get(), steps)) {
 			steps.run("give back", (key) -> giveBack(order, key));
 			return Outcome.NOT_PAID;
 		}
 		steps.run("send", (key) -> logger.info("Parcel {}: {} of {}", key, order.quantity(), order.sku()));
 		return Outcome.SENT;
+	}
+
+	/** A bank that does not answer is asked again, and one that declines is not. */
+	private boolean collect(String payment, Steps steps) {
+		try {
+			steps.timeout(Duration.ofSeconds(30))
+				.failOn(DeclinedException.class)
+				.run("collect", (key) -> this.bank.collect(payment, key));
+			return true;
+		}
+		catch (StepFailedException ex) {
+			return false;
+		}
 	}
 
 	/**

@@ -66,6 +66,13 @@ class OrdersTests {
 		assertThat(left()).isEqualTo(10);
 	}
 
+	@Test
+	void whatIsDeclinedIsGivenBack() {
+		assertThat(this.orders.fulfil(new Order("book", 2), this.steps.answer("payment", "declined")))
+			.isEqualTo(Outcome.NOT_PAID);
+		assertThat(left()).isEqualTo(10);
+	}
+
 	/** A crash may have hidden what the last step has done. */
 	@ParameterizedTest
 	@ValueSource(strings = { "number", "reserve", "payment" })

@@ -1,0 +1,125 @@
+package io.omnipaxos.node.internal.log;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+import io.omnipaxos.core.OmniPaxos;
+import io.omnipaxos.core.message.Envelope;
+import org.jspecify.annotations.Nullable;
+
+/** Passes what is in the inbox to the protocol. For the thread that empties the inbox. */
+final class Inputs {
+
+	/**
+	 * Largest number of inputs of each kind in one batch, so that all kinds get their
+	 * turn.
+	 */
+	private static final int MAX_BATCH = 1 << 12;
+
+	private final OmniPaxos core;
+
+	private final Inbox inbox;
+
+	private final ReplicaView view;
+
+	private final ReplicaCounters counters;
+
+	/** Configuration in which this node had another storage, zero for none. */
+	private final AtomicInteger replacedIn = new AtomicInteger();
+
+	Inputs(OmniPaxos core, Inbox inbox, ReplicaView view, ReplicaCounters counters) {
+		this.core = core;
+		this.inbox = inbox;
+		this.view = view;
+		this.counters = counters;
+	}
+
+	/**
+	 * Ends this node's votes in a configuration before the next message. For any thread.
+	 */
+	void replacedIn(int configurationId) {
+		this.replacedIn.accumulateAndGet(configurationId, Math::max);
+	}
+
+	/**
+	 * Passes on what needs no write.
+	 * @return false if the node has lost its vote, so that it must not confirm another
+	 * read
+	 */
+	boolean takeDuringWrite() {
+		if (this.replacedIn.get() != 0) {
+			return false;
+		}
+		this.counters.received(this.inbox
+			.lookAhead((message) -> this.replacedIn.get() == 0 && this.core.onMessageDuringWrite(message)));
+		takeRequests(this.inbox::pollQueueingRequest);
+		return true;
+	}
+
+	/**
+	 * Passes on one batch, and returns whether it had a tick. Messages go before the last
+	 * tick, the only one that may end a heartbeat round. The tick may have arrived while
+	 * the thread was blocked, and answers of peers that arrived meanwhile must count for
+	 * that round.
+	 */
+	boolean take(Supplier<@Nullable Request> requests) {
+		endVotesIfReplaced();
+		int ticks = this.inbox.pollTicks();
+		for (int i = 1; i < ticks; i++) {
+			this.core.tick();
+		}
+		takeMessages();
+		takeRequests(requests);
+		boolean ticked = ticks > 0;
+		if (ticked) {
+			this.core.tick();
+		}
+		return ticked;
+	}
+
+	private void endVotesIfReplaced() {
+		int replaced = this.replacedIn.getAndSet(0);
+		if (replaced > 0 && this.core.status().configuration().configurationId() <= replaced) {
+			this.core.becomeLearner();
+		}
+	}
+
+	private void takeMessages() {
+		int count = 0;
+		List<Envelope> envelopes = this.inbox.pollMessages();
+		while (envelopes != null) {
+			// The report may have arrived just before these messages.
+			endVotesIfReplaced();
+			for (Envelope envelope : envelopes) {
+				this.core.onMessage(envelope);
+			}
+			count += envelopes.size();
+			envelopes = (count < MAX_BATCH) ? this.inbox.pollMessages() : null;
+		}
+		if (count > 0) {
+			this.counters.received(count);
+		}
+	}
+
+	private void takeRequests(Supplier<@Nullable Request> requests) {
+		int count = 0;
+		Request request = requests.get();
+		while (request != null) {
+			apply(request);
+			count++;
+			request = (count < MAX_BATCH) ? requests.get() : null;
+		}
+	}
+
+	private void apply(Request request) {
+		try {
+			request.applyTo(this.core);
+		}
+		catch (Throwable ex) {
+			request.refuse(this.view.stoppedException());
+			throw ex;
+		}
+	}
+
+}

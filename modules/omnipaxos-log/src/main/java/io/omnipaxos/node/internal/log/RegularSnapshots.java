@@ -1,0 +1,165 @@
+package io.omnipaxos.node.internal.log;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+
+import io.omnipaxos.core.LogIndexes;
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.ReplicaStoppedException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a snapshot of a log whenever it has grown by a number of entries, or by fewer if
+ * they are large, at this node's {@linkplain SnapshotTurns turn}. After a failure, the
+ * next attempt follows when the log has grown by that number again. For one thread.
+ */
+public final class RegularSnapshots {
+
+	private static final Logger logger = LoggerFactory.getLogger(RegularSnapshots.class);
+
+	/**
+	 * Bytes of entries after which a snapshot is due, unless the last one was larger:
+	 * snapshots should not write more than the entries do.
+	 */
+	private static final long BYTES = 64L << 20;
+
+	/**
+	 * A log reaches two intervals before its turn, and keeps growing while the snapshot
+	 * is made.
+	 */
+	private static final int INTERVALS_IN_ROOM = 4;
+
+	private static final long UNLIMITED = Long.MAX_VALUE;
+
+	private final String log;
+
+	private final Replica replica;
+
+	private final LongSupplier every;
+
+	private final long room;
+
+	/** What the replica had decided in this session at the last request. */
+	private long entriesBefore;
+
+	private long bytesBefore;
+
+	/** Entries, of the average size since then, that make a snapshot due by bytes. */
+	private volatile long fitting = UNLIMITED;
+
+	/** Length of the decided log at the last request. */
+	private long last;
+
+	/**
+	 * The last request. If a snapshot fails, all others that were requested meanwhile
+	 * fail, too, so there is only one at a time.
+	 */
+	private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
+
+	/**
+	 * Creates the snapshots of a log.
+	 * @param every number of entries between two of them, at most
+	 * @param room bytes that the entries of the log may take
+	 */
+	public RegularSnapshots(String log, Replica replica, LongSupplier every, long room) {
+		this.room = room;
+		this.log = log;
+		this.replica = replica;
+		this.every = every;
+		this.last = replica.view().indexes().compacted();
+	}
+
+	/**
+	 * Returns after how many entries a log is folded, or {@code null} for never. A state
+	 * takes snapshots automatically, a snapshotter only if the node is configured to.
+	 */
+	public static @Nullable LongSupplier every(EntryType<?> type, @Nullable Long configured) {
+		if (configured != null && type.snapshots() != null) {
+			return () -> configured;
+		}
+		StateKeeper<?, ?> keeper = StateKeeper.of(type);
+		return (keeper != null) ? keeper::every : null;
+	}
+
+	/** Returns the bytes that each of the logs in a storage may take. */
+	public static long room(StorageFactory storage, int logs) {
+		if (storage instanceof MemoryStorageFactory memory) {
+			return memory.maxBytes() / logs;
+		}
+		if (storage instanceof MemoryLimit limit) {
+			return limit.maxBytes() / logs;
+		}
+		return storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)
+				? MemoryStorageFactory.defaultMaxBytes() / logs : UNLIMITED;
+	}
+
+	/** Names a log that only grows, where none of its entries may be trimmed. */
+	public static void warnOfGrowth(EntryType<?> type) {
+		logger.warn("Log {} is in memory, and grows until that is full. {}", type.name(),
+				(type.snapshots() == null) ? "Give its entries a snapshotter, or use a replicated state"
+						: "Set 'omnipaxos.storage.snapshot-every'");
+	}
+
+	/** Returns the present number of entries between two snapshots. For any thread. */
+	public long interval() {
+		return Math.min(this.every.getAsLong(), this.fitting);
+	}
+
+	public void tick() {
+		LogIndexes indexes = this.replica.view().indexes();
+		if (indexes.compacted() > this.last) {
+			countFrom(indexes.compacted());
+		}
+		measure(indexes.snapshotSize());
+		long decided = indexes.decided();
+		if (this.latest.isDone() && decided > this.last && isDue(decided)) {
+			countFrom(decided);
+			this.latest = this.replica.compactions()
+				.snapshot(null, true)
+				.whenComplete((done, failure) -> tell(failure));
+		}
+	}
+
+	private void countFrom(long index) {
+		this.last = index;
+		this.entriesBefore = this.replica.counters().decidedEntries();
+		this.bytesBefore = this.replica.counters().decidedBytes();
+	}
+
+	private void measure(long snapshotSize) {
+		long entries = this.replica.counters().decidedEntries() - this.entriesBefore;
+		if (entries > 0) {
+			long average = Math.max(1, (this.replica.counters().decidedBytes() - this.bytesBefore) / entries);
+			long bytes = Math.min(Math.max(BYTES, snapshotSize), this.room / INTERVALS_IN_ROOM);
+			this.fitting = Math.max(1, bytes / average);
+		}
+	}
+
+	/** Other logs, or entries that listeners needed, may have filled the memory. */
+	private boolean isDue(long decided) {
+		return (this.room != UNLIMITED && this.replica.view().status().full())
+				|| (decided - this.last >= interval() / 2 && decided >= due());
+	}
+
+	private long due() {
+		ReplicaStatus status = this.replica.view().status();
+		List<NodeId> nodes = status.configuration().nodes();
+		int place = SnapshotTurns.place(status.pid(), nodes, status.leader());
+		return SnapshotTurns.due(this.last, interval(), place, nodes.size());
+	}
+
+	private void tell(@Nullable Throwable failure) {
+		if (failure != null && !(failure instanceof ReplicaStoppedException)) {
+			logger.warn("Log {}: the snapshot has failed. It is tried again after {} more entries", this.log,
+					interval(), failure);
+		}
+	}
+
+}

@@ -1,0 +1,205 @@
+package io.omnipaxos.node.internal.members;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.Transport.PeerConnection;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.Survey.Answer;
+import org.jspecify.annotations.Nullable;
+
+/** What changes of members need. */
+final class ChangeContext {
+
+	private final List<Replica> replicas;
+
+	private final Transport transport;
+
+	private final TransportPeers transportPeers;
+
+	private final PeerStorageIds remembered;
+
+	private final Survey survey;
+
+	private final KnownLogs known;
+
+	private final Readiness readiness;
+
+	private volatile @Nullable ClusterConfig proposed;
+
+	ChangeContext(Map<String, Replica> replicas, Transport transport, TransportPeers transportPeers,
+			PeerStorageIds remembered, Survey survey, KnownLogs known) {
+		this.replicas = List.copyOf(new TreeMap<>(replicas).values());
+		this.transport = transport;
+		this.transportPeers = transportPeers;
+		this.remembered = remembered;
+		this.survey = survey;
+		this.known = known;
+		this.readiness = new Readiness(replicas, survey);
+	}
+
+	/** Returns the logs, sorted by their names. */
+	List<Replica> replicas() {
+		return this.replicas;
+	}
+
+	/** Returns the log that decides between concurrent changes. */
+	Replica first() {
+		return MemberChanges.leading(this.replicas);
+	}
+
+	/** Returns the configuration of that log. */
+	ClusterConfig present() {
+		return first().view().status().configuration();
+	}
+
+	/**
+	 * Proposes the next configuration to the log that leads the changes.
+	 * @param metadata metadata to be decided with it
+	 */
+	Proposal propose(ClusterConfig next, Payload metadata) {
+		this.proposed = next;
+		Map<NodeId, String> addresses = addresses();
+		addresses.keySet().retainAll(next.nodes());
+		return Proposal.make(first(), new Membership(next, storages(next.nodes()), addresses, true), metadata);
+	}
+
+	/**
+	 * Has a log that this node leads change its members, whatever its limits. Nothing
+	 * happens if it no longer leads, or another change is first.
+	 */
+	void changeNow(Replica replica, ClusterConfig next) {
+		Map<NodeId, String> addresses = addresses();
+		addresses.keySet().retainAll(next.nodes());
+		Map<NodeId, String> storages = latestStorages(next.nodes());
+		// A founder may have ended before this node met it. Its node ID is never reused.
+		next.nodes().forEach((node) -> storages.putIfAbsent(node, StorageFactory.IN_MEMORY_ID_PREFIX + "unknown"));
+		Membership members = new Membership(next, storages, addresses, true);
+		replica.command((core) -> {
+			if (core.status().configuration().configurationId() < next.configurationId()) {
+				core.changeMembersNow(members);
+			}
+		});
+	}
+
+	/** Returns those of some nodes whose logs are known to outlast their processes. */
+	Set<NodeId> withDisks(Collection<NodeId> nodes) {
+		Map<NodeId, String> storages = latestStorages(nodes);
+		storages.values().removeIf((storage) -> storage.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX));
+		return storages.keySet();
+	}
+
+	/** A member only gets its vote back for another storage if an operator adds it. */
+	private Map<NodeId, String> latestStorages(Collection<NodeId> nodes) {
+		Map<NodeId, String> storages = storages(List.copyOf(nodes));
+		Membership named = first().view().membership();
+		if (named != null) {
+			storages.putAll(named.storages());
+		}
+		storages.keySet().retainAll(nodes);
+		return storages;
+	}
+
+	/** Returns whether a connected node among these has not answered its question yet. */
+	boolean awaitsAnswers(Collection<NodeId> nodes) {
+		return nodes.stream().anyMatch((node) -> this.survey.awaits(node) && isConnected(node));
+	}
+
+	/** Returns whether the last proposal of this node has led to a configuration. */
+	boolean hasProposed(ClusterConfig present) {
+		ClusterConfig last = this.proposed;
+		return last != null && last.isSameAs(present);
+	}
+
+	Survey survey() {
+		return this.survey;
+	}
+
+	KnownLogs known() {
+		return this.known;
+	}
+
+	Readiness readiness() {
+		return this.readiness;
+	}
+
+	/** Returns the nodes that this one talks to. */
+	Set<NodeId> others() {
+		return this.transportPeers.peers().addresses().keySet();
+	}
+
+	/** Returns nodes as users know them. */
+	List<String> names(Collection<NodeId> nodes) {
+		Map<NodeId, String> names = this.transport.names();
+		return nodes.stream().map((node) -> names.getOrDefault(node, node.toString())).toList();
+	}
+
+	/** Returns whether this node has a connection to another one. */
+	boolean isConnected(NodeId peer) {
+		PeerConnection connection = this.transport.connections().get(peer);
+		return connection != null && connection.connected();
+	}
+
+	/** Connects to nodes that are to become members. */
+	void meet(Map<NodeId, String> nodes) {
+		Map<NodeId, String> known = this.transportPeers.peers().addresses();
+		nodes.forEach((node, address) -> {
+			String before = known.get(node);
+			if (before == null || (!address.isEmpty() && !address.equals(before))) {
+				this.transportPeers.met(node, address);
+			}
+		});
+	}
+
+	private static void merge(Map<NodeId, String> better, Map<NodeId, String> addresses) {
+		better.forEach((node, address) -> {
+			if (!address.isEmpty()) {
+				addresses.put(node, address);
+			}
+		});
+	}
+
+	/**
+	 * Returns the storages of nodes. If a node does not answer, its remembered storage
+	 * counts.
+	 */
+	Map<NodeId, String> storages(List<NodeId> nodes) {
+		Map<NodeId, String> storages = new TreeMap<>();
+		Map<NodeId, Answer> answers = this.survey.answers();
+		for (NodeId node : nodes) {
+			Answer answer = answers.get(node);
+			String storage = (answer != null) ? answer.report().storageId()
+					: this.remembered.peerStorageId(node).orElse("");
+			if (!storage.isEmpty()) {
+				storages.put(node, storage);
+			}
+		}
+		return storages;
+	}
+
+	/**
+	 * Returns the addresses of nodes. A node's own information has precedence: an
+	 * operator may have mistyped its address, and the log would keep that.
+	 */
+	Map<NodeId, String> addresses() {
+		Map<NodeId, String> addresses = new TreeMap<>();
+		Membership named = first().view().membership();
+		if (named != null) {
+			addresses.putAll(named.addresses());
+		}
+		merge(this.transportPeers.peers().addresses(), addresses);
+		merge(this.transport.addresses(), addresses);
+		return addresses;
+	}
+
+}

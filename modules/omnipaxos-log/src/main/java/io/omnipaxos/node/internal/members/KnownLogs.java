@@ -1,0 +1,153 @@
+package io.omnipaxos.node.internal.members;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import io.omnipaxos.node.internal.members.NodeReport.Standing;
+import io.omnipaxos.node.internal.members.Survey.Answer;
+import io.omnipaxos.node.wire.Repetitions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The logs that exist in the cluster, also those that the release of this node lacks. One
+ * that exists never begins again, as nodes that are away may have it.
+ * <p>
+ * Each log has a count of its beginnings and ends, so it exists while that is odd. Nodes
+ * tell each other their counts, and keep the highest. A node that has data of a log
+ * contradicts its end. Thread-safe, except for the ticks.
+ */
+final class KnownLogs {
+
+	private static final Logger logger = LoggerFactory.getLogger(KnownLogs.class);
+
+	private final StorageFactory storage;
+
+	private final Collection<Replica> replicas;
+
+	private final Set<String> dropped;
+
+	private final Map<String, Integer> counts;
+
+	private final Repetitions repetitions = new Repetitions();
+
+	private volatile Map<String, Integer> told;
+
+	/**
+	 * Begins with the stored counts.
+	 * @param dropped logs in the storage that the release does not have
+	 */
+	KnownLogs(StorageFactory storage, Collection<Replica> replicas, Set<String> dropped) {
+		this.storage = storage;
+		this.replicas = replicas;
+		this.dropped = dropped;
+		this.told = Map.copyOf(storage.knownLogs());
+		this.counts = new ConcurrentHashMap<>(this.told);
+	}
+
+	Set<String> dropped() {
+		return this.dropped;
+	}
+
+	/** Returns the counts that others may rely on, as they were stored. */
+	Map<String, Integer> told() {
+		return this.told;
+	}
+
+	boolean exists(String log) {
+		return isOdd(this.counts.getOrDefault(log, 0));
+	}
+
+	static boolean exists(String log, Answer answer) {
+		Standing standing = answer.report().standing();
+		return standing != null && isOdd(standing.known().getOrDefault(log, 0));
+	}
+
+	private static boolean isOdd(int count) {
+		return count % 2 == 1;
+	}
+
+	/** Records that a log exists, unless more is known of it. */
+	void presume(String log) {
+		this.counts.putIfAbsent(log, 1);
+	}
+
+	/** Records that a log may begin again. */
+	void end(String log) {
+		this.counts.computeIfPresent(log, (name, count) -> isOdd(count) ? count + 1 : count);
+	}
+
+	void learn(Map<String, Integer> others) {
+		others.forEach((log, count) -> this.counts.merge(log, count, Math::max));
+	}
+
+	/** Nodes of the previous release only report the logs that they have. */
+	void learn(NodeReport report) {
+		Standing standing = report.standing();
+		learn((standing != null) ? standing.known() : Map.of());
+		report.logs().forEach((log, state) -> {
+			if (!state.untouched()) {
+				presume(log);
+			}
+		});
+	}
+
+	/** Returns whether most of those nodes that have answered know what this one does. */
+	boolean areKnownTo(Collection<NodeId> nodes, Map<NodeId, Answer> answers) {
+		List<Standing> all = nodes.stream()
+			.map(answers::get)
+			.filter(Objects::nonNull)
+			.map((answer) -> answer.report().standing())
+			.filter(Objects::nonNull)
+			.toList();
+		return all.isEmpty() || 2 * all.stream().filter(this::areKnownTo).count() > all.size();
+	}
+
+	private boolean areKnownTo(Standing other) {
+		return this.counts.entrySet()
+			.stream()
+			.allMatch((log) -> other.known().getOrDefault(log.getKey(), 0) >= log.getValue());
+	}
+
+	/**
+	 * Adds the logs of this node, and stores all changes.
+	 * @param stops whether this node is stopping, so that its data contradicts no end
+	 */
+	void tick(boolean stops) {
+		for (Replica replica : this.replicas) {
+			if (!LogReport.isUntouched(replica)) {
+				has(replica.view().log(), !stops && replica.view().indexes().decided() > 0);
+			}
+		}
+		this.dropped.forEach((log) -> has(log, !stops));
+		if (!this.counts.equals(this.told)) {
+			store(Map.copyOf(this.counts));
+		}
+	}
+
+	private void has(String log, boolean keepsData) {
+		this.counts.merge(log, 1, (count, first) -> (keepsData && !isOdd(count)) ? count + 1 : count);
+	}
+
+	private void store(Map<String, Integer> changed) {
+		try {
+			this.storage.rememberLogs(changed);
+			this.told = changed;
+		}
+		catch (StorageException ex) {
+			if (this.repetitions.isDue(NodeId.NONE, "store")) {
+				logger.warn("This node can't store which logs its cluster has, and tries again", ex);
+			}
+		}
+	}
+
+}

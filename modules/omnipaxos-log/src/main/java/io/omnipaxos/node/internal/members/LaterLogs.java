@@ -1,0 +1,99 @@
+package io.omnipaxos.node.internal.members;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.Role;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.node.internal.log.Replica;
+
+/**
+ * Applies a change of the members to all logs: after one log has switched to new members,
+ * the leaders of the others propose the same. So a change completes even if the node that
+ * started it has failed. If a log that this node lacks has begun in that configuration,
+ * the node gets it from the members. Where nodes come and go, a log may get only
+ * {@linkplain LogHolders#votersOf some of the members}. For one thread.
+ */
+final class LaterLogs {
+
+	private final ChangeContext context;
+
+	private final boolean automatic;
+
+	private final Map<Replica, Proposal> proposed = new HashMap<>();
+
+	/** The last configuration for which outdated answers were replaced. */
+	private int askedAgainIn;
+
+	/**
+	 * Creates the step.
+	 * @param automatic whether the cluster chooses its voters
+	 */
+	LaterLogs(ChangeContext context, boolean automatic) {
+		this.context = context;
+		this.automatic = automatic;
+	}
+
+	void tick() {
+		Membership latest = this.context.first().view().membership();
+		if (latest == null) {
+			return;
+		}
+		for (Replica replica : this.context.replicas()) {
+			ReplicaStatus status = replica.view().status();
+			if (status.configuration().configurationId() >= latest.configuration().configurationId()) {
+				continue;
+			}
+			if (status.indexes().accepted() == 0 && !status.connectivity().leader()) {
+				replica.command((core) -> core.learnWith(latest));
+				if (this.automatic) {
+					// A voter that lacks the log may have opened it before its holder had
+					// a vote.
+					replica.command((core) -> core.askAlso(latest.configuration()));
+				}
+			}
+			if (status.role() == Role.LEADING && !status.isStopped()) {
+				follow(replica, latest);
+			}
+		}
+	}
+
+	private void follow(Replica replica, Membership latest) {
+		Proposal before = this.proposed.get(replica);
+		if (this.automatic) {
+			followWithHolders(replica, latest.configuration());
+		}
+		else if (before == null || before.isOver()) {
+			this.proposed.put(replica, Proposal.make(replica, latest, Payload.EMPTY));
+		}
+	}
+
+	/** A log that none of the members has stays behind, and ends with its last node. */
+	private void followWithHolders(Replica replica, ClusterConfig latest) {
+		if (this.context.awaitsAnswers(latest.nodes())) {
+			this.context.survey().ask(latest.nodes());
+			return;
+		}
+		LogHolders holders = new LogHolders(this.context);
+		if (this.askedAgainIn != latest.configurationId()
+				&& latest.nodes().stream().anyMatch((node) -> holders.lacksEntries(node, replica))) {
+			this.askedAgainIn = latest.configurationId();
+			this.context.survey().forget();
+			return;
+		}
+		if (holders.staysOnDisks(replica, latest.nodes()) || holders.awaitsHolder(replica, latest.nodes())) {
+			return;
+		}
+		List<NodeId> voters = holders.votersOf(replica, latest.nodes());
+		if (!voters.isEmpty()) {
+			this.context.changeNow(replica,
+					voters.equals(latest.nodes()) ? latest : new ClusterConfig(latest.configurationId(), voters, null));
+		}
+	}
+
+}

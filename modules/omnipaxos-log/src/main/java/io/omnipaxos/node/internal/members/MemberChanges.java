@@ -1,0 +1,311 @@
+package io.omnipaxos.node.internal.members;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.MemberChange;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.PeerExchange;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.internal.log.Callbacks;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import org.jspecify.annotations.Nullable;
+
+/** Executes the changes that operators request, one after the other. Thread-safe. */
+public final class MemberChanges {
+
+	private static final Comparator<Membership> LATEST_FIRST = Comparator
+		.comparingInt((Membership members) -> members.configuration().configurationId())
+		.thenComparingInt((members) -> members.configuration().nodes().size())
+		.reversed();
+
+	private static final Comparator<Replica> LEADING_FIRST = Comparator.comparing(LogReport::isUntouched)
+		.thenComparing((replica) -> replica.view().membership(), Comparator.nullsLast(LATEST_FIRST))
+		.thenComparing((replica) -> replica.view().log());
+
+	private final NodeId self;
+
+	private final String storageId;
+
+	private final Transport transport;
+
+	private final ChangeContext context;
+
+	private final LaterLogs laterLogs;
+
+	private final AddedLogs addedLogs;
+
+	private final MissingLogs missingLogs;
+
+	private final ClusterStart clusterStart;
+
+	private final @Nullable Autopilot autopilot;
+
+	private final @Nullable String fixedVoters;
+
+	/**
+	 * In their order, including those whose proposal may still be decided although their
+	 * callers no longer wait.
+	 */
+	private final Queue<Change<?>> changes = new ConcurrentLinkedQueue<>();
+
+	private volatile boolean stopped;
+
+	/**
+	 * Creates an object before the first tick of a node, and answers the other nodes from
+	 * then on.
+	 * @param config settings of the node
+	 * @param storage its storage
+	 * @param replicas its logs, by name
+	 * @param dropped logs in its storage that its release does not have
+	 * @param transport transport of the node
+	 * @param exchange asks other nodes
+	 * @param transportPeers nodes that this one talks to
+	 * @param remembered storages that it remembers of them
+	 * @param rules how voters are chosen if nodes come and go, or {@code null} if
+	 * operators name them
+	 * @param fixedVoters why the voters never change, or {@code null} if they may
+	 */
+	public MemberChanges(OmniPaxosConfig config, StorageFactory storage, Map<String, Replica> replicas,
+			Set<String> dropped, Transport transport, PeerExchange exchange, TransportPeers transportPeers,
+			PeerStorageIds remembered, @Nullable VoterRules rules, @Nullable String fixedVoters) {
+		this.fixedVoters = fixedVoters;
+		this.self = config.server().pid();
+		this.storageId = storage.storageId();
+		this.transport = transport;
+		LastChange lastChange = new LastChange(replicas.values());
+		KnownLogs known = new KnownLogs(storage, replicas.values(), dropped);
+		Survey survey = new Survey(this.self, transport.canChangePeers(), this.storageId, replicas, lastChange, known,
+				exchange, transportPeers);
+		this.context = new ChangeContext(replicas, transport, transportPeers, remembered, survey, known);
+		this.missingLogs = new MissingLogs(this.context);
+		this.laterLogs = new LaterLogs(this.context, rules != null);
+		this.addedLogs = new AddedLogs(this.context, lastChange, rules != null);
+		this.clusterStart = new ClusterStart(replicas.values(), transport, rules != null);
+		this.autopilot = (rules != null && !replicas.isEmpty())
+				? new Autopilot(this.self, rules, this::isAtWork, this.context) : null;
+	}
+
+	/**
+	 * Returns the log that leads the others during a change of members: the first by name
+	 * that has begun, among those with the latest members and the most of them. A log
+	 * that only some nodes have may have fewer, or stay behind.
+	 * @param replicas logs of a node, at least one
+	 */
+	public static Replica leading(Collection<Replica> replicas) {
+		return Collections.min(replicas, LEADING_FIRST);
+	}
+
+	/** Returns whether a log is to begin once all members have it. */
+	public boolean isAwaited(Replica replica) {
+		LogReport report = LogReport.of(replica);
+		return (report.waits() && !report.learner() && this.context.first().view().members() != null)
+				|| (this.autopilot != null && this.autopilot.isAwaited(replica));
+	}
+
+	/**
+	 * Returns whether a log accepts messages from a node. A log that waits for its first
+	 * entry accepts it from members only: a removed node may have a different one,
+	 * unknown to the members, and would start a second log.
+	 * @param replicas all logs of this node
+	 */
+	public static boolean hears(Replica replica, NodeId from, Collection<Replica> replicas) {
+		if (replica.view().indexes().accepted() > 0 || !LogReport.of(replica).waits()) {
+			return true;
+		}
+		Replica first = leading(replicas);
+		return replica.equals(first) || first.view().status().configuration().nodes().contains(from);
+	}
+
+	/** Returns the logs that an earlier release had, and no node within reach has. */
+	public List<String> missingLogs() {
+		return this.missingLogs.names();
+	}
+
+	/** Lets the missing logs begin again, and returns their names. */
+	public List<String> acceptEmptyStart() {
+		return this.missingLogs.giveUp();
+	}
+
+	/** Returns the nodes that a log of a new cluster waits for. */
+	public List<NodeId> awaitedNodes(Replica replica) {
+		return this.clusterStart.awaited(replica);
+	}
+
+	/** Changes the members, or fails with the reason, as far as it is known in time. */
+	public CompletableFuture<ClusterConfig> change(MemberChange wish, Duration patience) {
+		String objection = objectionTo(wish);
+		return (objection != null) ? CompletableFuture.failedFuture(new IllegalStateException(objection))
+				: begin(new OtherMembers(wish, patience, this.context));
+	}
+
+	private @Nullable String objectionTo(MemberChange wish) {
+		if (this.context.replicas().isEmpty()) {
+			return "This node has no log, and only logs have members";
+		}
+		if (!this.transport.canChangePeers()) {
+			return "The members can't change while the logs are running, because the transport of this node"
+					+ " needs a restart for that. End the configuration instead";
+		}
+		for (Map.Entry<NodeId, String> added : wish.add().entrySet()) {
+			String objection = (this.fixedVoters != null) ? this.fixedVoters
+					: this.transport.objectionTo(added.getValue());
+			if (objection != null) {
+				return "%s can't be added at %s. %s".formatted(added.getKey(), added.getValue(), objection);
+			}
+			boolean named = !added.getValue().isEmpty() || added.getKey().equals(this.self);
+			if (!named && !this.transport.finds(added.getKey())) {
+				return ("The address of %s is not known. Add the node with the address of its web server, such"
+						+ " as '%s=http://kv-%2$d:8080'")
+					.formatted(added.getKey(), added.getKey().value());
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Ends the configuration of all logs.
+	 * @param next configuration that follows once its nodes are started in it
+	 * @param patience timeout for the logs' leaders, and again for the end
+	 * @throws IllegalArgumentException if too few of the running nodes would be members
+	 */
+	public CompletableFuture<Void> end(ClusterConfig next, Duration patience) {
+		return (this.fixedVoters != null) ? CompletableFuture.failedFuture(new IllegalStateException(this.fixedVoters))
+				: begin(new ConfigurationEnd(next, patience, this.context));
+	}
+
+	private <T> CompletableFuture<T> begin(Change<T> change) {
+		this.changes.add(change);
+		if (this.stopped) {
+			change.stop(null);
+		}
+		return change.answer();
+	}
+
+	/**
+	 * Returns the configuration that was proposed here and may still follow, or
+	 * {@code null}.
+	 */
+	public @Nullable ClusterConfig mayGoOnIn() {
+		return this.changes.stream()
+			.map(Change::proposed)
+			.filter(Objects::nonNull)
+			.max(Comparator.comparingInt(ClusterConfig::configurationId))
+			.orElse(null);
+	}
+
+	/**
+	 * Withdraws the configuration that {@link #mayGoOnIn()} returns, and all requested
+	 * changes that have not been proposed yet.
+	 * @return future of whether it was decided after all
+	 */
+	public CompletableFuture<Boolean> withdraw() {
+		return Callbacks.any(this.changes.stream().map(Change::withdraw).toList());
+	}
+
+	/** Continues without the other voters, which are lost permanently. */
+	public CompletableFuture<ClusterConfig> continueAlone() {
+		return loneNode().start();
+	}
+
+	/** Returns whether nothing speaks against that. */
+	public boolean canContinueAlone() {
+		return loneNode().objection() == null;
+	}
+
+	/** Returns the nodes that should continue instead of this one. */
+	public List<NodeId> nodesAhead() {
+		return loneNode().nodesAhead();
+	}
+
+	private LoneNode loneNode() {
+		return new LoneNode(this.self, this.storageId, this.autopilot != null, this.context);
+	}
+
+	/**
+	 * Has another node vote instead of this one.
+	 * @return future that completes when this node may stop
+	 */
+	public CompletableFuture<Void> leave() {
+		return (this.autopilot != null) ? this.autopilot.candidacy().leave() : CompletableFuture.completedFuture(null);
+	}
+
+	/** Lets this node get a vote, after its start or after {@link #leave()}. */
+	public void acceptVote() {
+		if (this.autopilot != null) {
+			this.autopilot.candidacy().accept();
+		}
+	}
+
+	/** Sets whether a node is on its way that could vote instead of this one. */
+	public void expectSuccessor(boolean expected) {
+		if (this.autopilot != null) {
+			this.autopilot.candidacy().expectSuccessor(expected);
+		}
+	}
+
+	/** Returns whether a change that was requested at this node is in progress. */
+	public boolean isAtWork() {
+		return !this.changes.isEmpty();
+	}
+
+	/** Takes the steps that are possible now. Called by one thread at a time. */
+	public void tick() {
+		this.clusterStart.tick();
+		if (this.autopilot != null) {
+			this.autopilot.tick();
+			this.missingLogs.check();
+		}
+		if (this.changes.isEmpty()) {
+			tickLogs();
+			return;
+		}
+		ClusterConfig open = mayGoOnIn();
+		this.changes.removeIf((change) -> change.isOver(open));
+		List<OtherMembers> wanted = this.changes.stream()
+			.filter((change) -> !change.answer().isDone())
+			.filter(OtherMembers.class::isInstance)
+			.map(OtherMembers.class::cast)
+			.toList();
+		wanted.forEach(OtherMembers::meetMembers);
+		OtherMembers sought = wanted.isEmpty() ? null : wanted.get(0);
+		this.context.survey().introduce((sought != null) ? sought.added() : Map.of());
+		tickLogs();
+		this.changes.stream()
+			.filter((change) -> change == sought || change instanceof ConfigurationEnd)
+			.forEach(Change::tick);
+	}
+
+	private void tickLogs() {
+		if (!this.context.replicas().isEmpty()) {
+			this.laterLogs.tick();
+			this.addedLogs.tick();
+		}
+	}
+
+	/** This node stops. The other nodes may still complete its changes. */
+	public void stop() {
+		this.stopped = true;
+		ClusterConfig open = mayGoOnIn();
+		this.changes.forEach((change) -> change.stop(open));
+		if (this.autopilot != null) {
+			this.autopilot.candidacy().end();
+		}
+	}
+
+}

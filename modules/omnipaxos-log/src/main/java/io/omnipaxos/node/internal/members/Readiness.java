@@ -1,0 +1,264 @@
+package io.omnipaxos.node.internal.members;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.core.Notice;
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import io.omnipaxos.node.internal.members.Survey.Answer;
+import io.omnipaxos.node.wire.ForeignText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds obstacles for a change of the members. Callers must not notice the change, so the
+ * new members need the logs beforehand, and enough nodes must be running.
+ */
+final class Readiness {
+
+	private final Map<String, Replica> replicas;
+
+	private final Survey survey;
+
+	Readiness(Map<String, Replica> replicas, Survey survey) {
+		this.replicas = replicas;
+		this.survey = survey;
+	}
+
+	/**
+	 * Finds an obstacle for a configuration.
+	 * @param present current configuration of the logs
+	 * @param next next configuration
+	 * @param added nodes that have to be connected for it
+	 * @param answers reports of the nodes
+	 * @return obstacle, or {@code null} if there is none
+	 */
+	@Nullable Obstacle obstacle(ClusterConfig present, ClusterConfig next, Collection<NodeId> added,
+			Map<NodeId, Answer> answers) {
+		return obstacle(logs(answers, present), present, next, added, answers);
+	}
+
+	/** Finds an obstacle for a configuration in some of the logs. */
+	@Nullable Obstacle obstacle(Set<String> logs, ClusterConfig present, ClusterConfig next, Collection<NodeId> added,
+			Map<NodeId, Answer> answers) {
+		Obstacle obstacle = ofTransports(present, answers);
+		for (String log : logs) {
+			obstacle = (obstacle != null) ? obstacle : ofLog(log, present, answers);
+			obstacle = (obstacle != null) ? obstacle : ofVotes(log, present, answers);
+			for (NodeId node : added) {
+				obstacle = (obstacle != null) ? obstacle : ofNode(node, answers.get(node), log, present);
+			}
+		}
+		return (obstacle != null) ? obstacle : ofQuorum(next, logs, answers);
+	}
+
+	/**
+	 * Looks for a log that has not switched to the new members yet. Until it has, it
+	 * needs the members that leave, and a node that has lost its storage may not know
+	 * about it.
+	 * @param reached configuration of the log that leads the others
+	 * @return obstacle, or {@code null} if all logs have decided something there
+	 */
+	@Nullable Obstacle ofFollowing(ClusterConfig reached) {
+		for (String log : logs(this.survey.answers(), reached)) {
+			Replica replica = this.replicas.get(log);
+			if (replica == null) {
+				return missing(log);
+			}
+			if (!decidesIn(reached, replica)) {
+				return Obstacle.passing("log %s had decided nothing in %s".formatted(log, reached));
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Returns a log of which no next member knows that it has begun, or {@code null} if
+	 * there is none. They would begin it again, and those that leave could still write to
+	 * it.
+	 */
+	@Nullable Replica unknownLog(ClusterConfig next, ClusterConfig present, Map<NodeId, Answer> answers) {
+		Set<String> begun = logs(answers, present);
+		begun.remove(MemberChanges.leading(this.replicas.values()).view().log());
+		for (NodeId member : next.nodes()) {
+			Answer answer = answers.get(member);
+			if (answer != null) {
+				answer.report().logs().forEach((log, report) -> {
+					if (!report.untouched()) {
+						begun.remove(log);
+					}
+				});
+			}
+		}
+		return begun.isEmpty() ? null : this.replicas.get(begun.iterator().next());
+	}
+
+	/** Returns whether a log has decided something in a configuration, or a later one. */
+	static boolean decidesIn(ClusterConfig reached, Replica replica) {
+		Notice.MembersChanged change = replica.view().members();
+		return replica.view().status().configuration().configurationId() >= reached.configurationId()
+				&& (change == null || replica.view().indexes().decided() > change.index());
+	}
+
+	private static Obstacle missing(String log) {
+		return Obstacle.lasting("this node does not have log %s, but others do".formatted(log));
+	}
+
+	/**
+	 * Returns every log that any of the nodes has, even if it was added there recently. A
+	 * log that waits for its start is left out: a majority has to confirm this, because a
+	 * node that has lost its storage lacks logs that others have.
+	 */
+	private static Set<String> logs(Map<NodeId, Answer> answers, ClusterConfig present) {
+		Set<String> logs = answers.values()
+			.stream()
+			.flatMap((answer) -> answer.report().logs().keySet().stream())
+			.collect(Collectors.toCollection(TreeSet::new));
+		long members = present.nodes().stream().filter(answers::containsKey).count();
+		if (members >= present.prepareQuorum()) {
+			logs.removeIf((log) -> answers.values()
+				.stream()
+				.map((answer) -> answer.report().logs().get(log))
+				.allMatch((report) -> report == null || report.waits()));
+		}
+		return logs;
+	}
+
+	private @Nullable Obstacle ofTransports(ClusterConfig present, Map<NodeId, Answer> answers) {
+		for (Map.Entry<NodeId, Answer> one : answers.entrySet()) {
+			if (!one.getValue().report().canChange()) {
+				return Obstacle
+					.lasting("the transport of %s can't change its peers while it is running".formatted(one.getKey()));
+			}
+		}
+		for (NodeId member : present.nodes()) {
+			if (!answers.containsKey(member) && this.survey.hears(member)) {
+				return Obstacle.passing("%s is connected, but does not answer".formatted(member));
+			}
+		}
+		return null;
+	}
+
+	private @Nullable Obstacle ofLog(String log, ClusterConfig present, Map<NodeId, Answer> answers) {
+		Replica replica = this.replicas.get(log);
+		if (replica == null) {
+			return missing(log);
+		}
+		ReplicaStatus status = replica.view().status();
+		if (status.isStopped()) {
+			return Obstacle.lasting(
+					"log %s has ended, and continues when its nodes are started in %s".formatted(log, status.next()));
+		}
+		if (replica.view().isStopped()) {
+			return Obstacle.lasting(String.valueOf(replica.view().stoppedException().getMessage()));
+		}
+		if (status.configuration().configurationId() != present.configurationId()) {
+			return Obstacle.passing("log %s is still in %s".formatted(log, status.configuration()));
+		}
+		if (!status.begun()) {
+			return Obstacle.passing("log %s has not started".formatted(log));
+		}
+		// This node may have chosen another log as the one that leads the changes.
+		if (LogReport.isUntouched(replica) && answers.values().stream().anyMatch((answer) -> answer.holds(log))) {
+			return Obstacle.passing("this node does not have log %s yet".formatted(log));
+		}
+		return status.connectivity().leader() ? null
+				: Obstacle.passing("log %s has no leader with a majority".formatted(log));
+	}
+
+	/**
+	 * A log has to decide its end in its current configuration. If a release adds the
+	 * log, members without that release would open it in the next configuration and could
+	 * not vote.
+	 */
+	private static @Nullable Obstacle ofVotes(String log, ClusterConfig present, Map<NodeId, Answer> answers) {
+		List<NodeId> voters = present.nodes().stream().filter((node) -> {
+			Answer answer = answers.get(node);
+			LogReport report = (answer != null) ? answer.report().logs().get(log) : null;
+			return report != null && report.runs() && report.votes();
+		}).toList();
+		return (voters.size() >= present.writeQuorum()) ? null
+				: Obstacle.passing("only %s have a vote in log %s, but %s of %s are required".formatted(voters, log,
+						present.writeQuorum(), present));
+	}
+
+	private static @Nullable Obstacle ofNode(NodeId node, @Nullable Answer answer, String log, ClusterConfig present) {
+		if (answer == null) {
+			return Obstacle.passing(
+					"%s has not answered. It has to be running, and needs the addresses of the others".formatted(node));
+		}
+		if (answer.stops()) {
+			return Obstacle.lasting("%s is stopping".formatted(node));
+		}
+		LogReport has = answer.report().logs().get(log);
+		if (has == null) {
+			return Obstacle.lasting("%s has no log %s".formatted(node, log));
+		}
+		if (!has.runs()) {
+			return Obstacle.lasting("log %s has failed on %s, or that node has another log".formatted(log, node));
+		}
+		if (has.missingFrom() >= 0) {
+			return Obstacle.lasting("%s lacks the entries of log %s from index %s on, which all others have trimmed"
+				.formatted(node, log, has.missingFrom()));
+		}
+		if (answer.lacks(log) > 0) {
+			String missing = "%s has %s of the %s entries of log %s".formatted(node, has.decided(),
+					has.decided() + answer.lacks(log), log);
+			return Obstacle.passing(missing);
+		}
+		// The node is still switching to this configuration, and does not know yet
+		// whether it votes there.
+		return (has.configurationId() >= present.configurationId()) ? null
+				: Obstacle.passing("log %s has not continued in %s on %s".formatted(log, present, node));
+	}
+
+	/**
+	 * The next configuration has to decide without waiting for a node that lags behind,
+	 * or that has not been upgraded and lacks a log: the log would start empty there.
+	 */
+	private static @Nullable Obstacle ofQuorum(ClusterConfig next, Set<String> logs, Map<NodeId, Answer> answers) {
+		List<Long> ready = new ArrayList<>();
+		for (NodeId node : next.nodes()) {
+			Answer answer = answers.get(node);
+			if (answer != null && logs.stream().allMatch(answer::has)) {
+				ready.add(node.value());
+			}
+		}
+		return (ready.size() >= next.prepareQuorum()) ? null
+				: Obstacle
+					.passing(("only the nodes %2$s of %1$s are running and have the logs %3$s, but %4$s are required")
+						.formatted(next, ready, logs, next.prepareQuorum()));
+	}
+
+	/**
+	 * What keeps members from changing.
+	 *
+	 * @param reason description
+	 * @param lasting whether an operator has to remove it
+	 */
+	record Obstacle(String reason, boolean lasting) {
+
+		/** Nodes report the logs that they have. */
+		Obstacle {
+			reason = ForeignText.of(reason);
+		}
+
+		static Obstacle lasting(String reason) {
+			return new Obstacle(reason, true);
+		}
+
+		static Obstacle passing(String reason) {
+			return new Obstacle(reason, false);
+		}
+
+	}
+
+}

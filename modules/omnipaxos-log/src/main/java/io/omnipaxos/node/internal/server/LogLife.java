@@ -1,0 +1,27 @@
+package io.omnipaxos.node.internal.server;
+
+import java.util.function.LongSupplier;
+
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.log.Replica;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What changes in a {@link DefaultReplicatedLog}. It is in one object, because a spy of a
+ * test is a copy of the log, made before the node starts.
+ */
+final class LogLife {
+
+	final LogInstances instances = new LogInstances();
+
+	volatile @Nullable Replica replica;
+
+	/** The same log of another server in this process. */
+	volatile @Nullable ReplicatedLog<?> neighbour;
+
+	/** There will be no replica. */
+	boolean abandoned;
+
+	volatile LongSupplier snapshotEvery = () -> Long.MAX_VALUE;
+
+}

@@ -1,0 +1,87 @@
+package io.omnipaxos.node.internal.server;
+
+import io.omnipaxos.core.AppendRefusedException;
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.node.NoQuorumException;
+import io.omnipaxos.node.WritesRefusedException;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.log.WriteBarrier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses requests to a log that would not succeed. Thread-safe, except for the ticks.
+ * <ul>
+ * <li>Callers of some nodes get an error while there is neither a leader nor a quorum.
+ * One missed heartbeat round or an election is no reason for that. After a start,
+ * requests are refused until the node has reached others.</li>
+ * <li>A node can be told to {@linkplain #refuseWrites refuse all writes}.</li>
+ * <li>So can its {@link WriteBarrier}.</li>
+ * </ul>
+ */
+public final class RequestGate {
+
+	private static final int ROUNDS = 2;
+
+	private final String log;
+
+	private final int patience;
+
+	private final boolean needsQuorum;
+
+	private final WriteBarrier barrier = new WriteBarrier();
+
+	/** Ticks since this node last had a leader or a quorum. */
+	private volatile int silence;
+
+	private volatile @Nullable String objection;
+
+	/**
+	 * Creates a gate.
+	 * @param log name of the log
+	 * @param round length of a heartbeat round in ticks
+	 * @param needsQuorum whether to refuse requests while there is no quorum
+	 */
+	RequestGate(String log, int round, boolean needsQuorum) {
+		this.log = log;
+		this.patience = ROUNDS * round;
+		this.silence = this.patience;
+		this.needsQuorum = needsQuorum;
+	}
+
+	public WriteBarrier barrier() {
+		return this.barrier;
+	}
+
+	void starting(Replica replica) {
+		replica.appends().guardWith(this.barrier);
+		tick(replica.view().status());
+	}
+
+	/** Called at every tick. */
+	void tick(ReplicaStatus status) {
+		boolean heard = status.connectivity().leader() || status.connectivity().prepareQuorum() || status.isStopped();
+		this.silence = heard ? 0 : Math.min(this.silence + 1, this.patience);
+	}
+
+	/**
+	 * Refuses writes from now on.
+	 * @param reason why, or {@code null} to accept them again
+	 */
+	public void refuseWrites(@Nullable String reason) {
+		this.objection = reason;
+	}
+
+	/** Returns why a caller that reads or writes is refused, or {@code null}. */
+	@Nullable AppendRefusedException refusal() {
+		return (!this.needsQuorum || this.silence < this.patience) ? null : new NoQuorumException(
+				"Log %s: this node reaches neither a leader nor a majority of the nodes".formatted(this.log));
+	}
+
+	/** Returns why a caller that writes is refused, or {@code null}. */
+	@Nullable AppendRefusedException refusalOfWrites() {
+		String reason = this.objection;
+		AppendRefusedException refusal = (reason != null) ? new WritesRefusedException(reason) : this.barrier.refusal();
+		return (refusal != null) ? refusal : refusal();
+	}
+
+}

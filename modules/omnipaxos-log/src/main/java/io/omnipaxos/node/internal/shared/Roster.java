@@ -1,0 +1,186 @@
+package io.omnipaxos.node.internal.shared;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.omnipaxos.core.internal.shared.Instance;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.node.internal.server.LogInstances.Member;
+import io.omnipaxos.node.wire.ForeignText;
+
+/**
+ * Writes this instance into the table of instances, and tells the logs who else is there.
+ * Nothing that is confirmed depends on it. For the thread of the {@link Upkeep}, unless
+ * noted otherwise.
+ */
+final class Roster {
+
+	private static final Logger logger = LoggerFactory.getLogger(Roster.class);
+
+	/** Followed by the name of a log that the instance runs. Its value is the length. */
+	private static final String LOG = "log/";
+
+	/** Followed by the name of a log that the state of the instance does not apply. */
+	private static final String STOPPED = "stopped/";
+
+	/** Followed by the name of a log, a line break, and the name of an effect. */
+	private static final String EFFECT = "effect/";
+
+	/** The instance has stopped because of a lost history, which the value describes. */
+	private static final String LOST = "lost";
+
+	private static final long KEEP_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+	/** A restart must not hide a loss, so its row stays until an operator has seen it. */
+	private static final long KEEP_LOST_MILLIS = TimeUnit.DAYS.toMillis(1);
+
+	private final NodeId self;
+
+	private final String name;
+
+	private final List<DefaultReplicatedLog<?>> logs;
+
+	private volatile List<Instance> instances = List.of();
+
+	private volatile @Nullable Reading clock;
+
+	Roster(NodeId self, String name, List<DefaultReplicatedLog<?>> logs) {
+		this.self = self;
+		this.name = name;
+		this.logs = logs;
+		withdraw();
+	}
+
+	/** Makes this instance lead no log, until its next renewal. */
+	void withdraw() {
+		this.logs.forEach((log) -> log.instances().update(List.of(), System.nanoTime()));
+	}
+
+	void renew(SharedStorage storage) {
+		long validUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Instance.LEASE_MILLIS);
+		storage.renew(this.self, this.name, facts());
+		List<Instance> found = storage.instances();
+		found.stream().findFirst().ifPresent((any) -> this.clock = new Reading(any.now(), System.nanoTime()));
+		report(this.instances, found);
+		this.instances = found;
+		this.logs.forEach((log) -> log.instances().update(members(log.name(), found), validUntil));
+		found.stream()
+			.filter((one) -> one.now() - one.renewed() > (hasLost(one) ? KEEP_LOST_MILLIS : KEEP_MILLIS))
+			.forEach((gone) -> storage.remove(gone.id()));
+	}
+
+	private Map<String, String> facts() {
+		Map<String, String> facts = new TreeMap<>();
+		for (DefaultReplicatedLog<?> log : this.logs) {
+			Replica replica = log.replica();
+			if (replica == null || replica.view().failure() == null) {
+				facts.put(LOG + log.name(), Long.toString(log.indexes().decided()));
+				log.instances().effects().forEach((effect) -> facts.put(effectsOf(log.name()) + effect, ""));
+				if (log.instances().isStopped()) {
+					facts.put(STOPPED + log.name(), "");
+				}
+			}
+		}
+		return facts;
+	}
+
+	private static String effectsOf(String log) {
+		return EFFECT + log + "\n";
+	}
+
+	private List<Member> members(String log, List<Instance> found) {
+		String effects = effectsOf(log);
+		return found.stream()
+			.filter((one) -> one.isRunning() && one.facts().containsKey(LOG + log))
+			.map((one) -> new Member(one.id(), one.name(), one.id().equals(this.self),
+					Instant.ofEpochMilli(one.started()), Long.parseLong(one.facts().getOrDefault(LOG + log, "0")),
+					one.facts().containsKey(STOPPED + log),
+					one.facts()
+						.keySet()
+						.stream()
+						.filter((key) -> key.startsWith(effects))
+						.map((key) -> key.substring(effects.length()))
+						.collect(Collectors.toUnmodifiableSet())))
+			.toList();
+	}
+
+	private static void report(List<Instance> before, List<Instance> now) {
+		if (!running(before).equals(running(now))) {
+			logger.info("These instances use the logs in the database, the oldest first: {}", running(now));
+		}
+		losses(now).stream()
+			.filter((loss) -> !losses(before).contains(loss))
+			.forEach((loss) -> logger.warn("{}", loss));
+	}
+
+	private static List<String> running(List<Instance> instances) {
+		return instances.stream()
+			.filter((one) -> one.isRunning() && !hasLost(one))
+			.map((one) -> ForeignText.of(one.name()))
+			.toList();
+	}
+
+	private static boolean hasLost(Instance instance) {
+		return instance.facts().containsKey(LOST);
+	}
+
+	private static List<String> losses(List<Instance> instances) {
+		return instances.stream()
+			.filter(Roster::hasLost)
+			.map((one) -> "The database has lost writes. Instance %s found that at %s, and stopped: %s".formatted(
+					ForeignText.of(one.name()), Instant.ofEpochMilli(one.renewed()),
+					ForeignText.of(one.facts().getOrDefault(LOST, ""))))
+			.toList();
+	}
+
+	/** Returns the losses that instances have found in the last day. For any thread. */
+	List<String> losses() {
+		return losses(this.instances);
+	}
+
+	/** Returns the names of the instances. For any thread. */
+	Map<NodeId, String> names() {
+		Map<NodeId, String> names = new TreeMap<>(Map.of(this.self, this.name));
+		this.instances.forEach((one) -> names.put(one.id(), one.name()));
+		return names;
+	}
+
+	/** Returns the milliseconds of the storage's clock, once known. For any thread. */
+	OptionalLong time() {
+		Reading last = this.clock;
+		return (last != null)
+				? OptionalLong.of(last.millis() + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.at()))
+				: OptionalLong.empty();
+	}
+
+	/**
+	 * Removes this instance, so that the next one leads without waiting for its lease.
+	 */
+	void leave(SharedStorage storage) {
+		withdraw();
+		storage.remove(this.self);
+	}
+
+	/** Leaves a report for the other instances, and for those that start later. */
+	void leave(SharedStorage storage, HistoryLostException loss) {
+		withdraw();
+		storage.renew(this.self, this.name, Map.of(LOST, loss.summary()));
+	}
+
+	/** A time of the storage, and the value of {@link System#nanoTime()} at it. */
+	private record Reading(long millis, long at) {
+	}
+
+}

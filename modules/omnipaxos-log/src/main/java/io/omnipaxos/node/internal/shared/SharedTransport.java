@@ -1,0 +1,281 @@
+package io.omnipaxos.node.internal.shared;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
+import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
+import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
+import io.omnipaxos.core.message.Envelope;
+import io.omnipaxos.core.message.Message;
+import io.omnipaxos.core.message.NodeMessage.Answer;
+import io.omnipaxos.core.message.NodeMessage.Question;
+import io.omnipaxos.core.message.ProposalMessage.Propose;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.Transport.LocalNode;
+import io.omnipaxos.node.Transport.PeerConnection;
+import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.server.ClockAnswer;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.node.internal.server.LogInstances;
+import io.omnipaxos.node.internal.server.LogInstances.Member;
+
+/**
+ * Answers a node as the only voter of its cluster would, from a storage that all
+ * instances share. It has two threads with a connection each, for any number of logs.
+ * Thread-safe.
+ */
+public final class SharedTransport implements Transport {
+
+	private static final Logger logger = LoggerFactory.getLogger(SharedTransport.class);
+
+	/** Name of the voter, for operators. */
+	public static final String VOTER_NAME = "the database";
+
+	private static final Duration STOP_PATIENCE = Duration.ofSeconds(2);
+
+	private final Supplier<SharedStorage> connections;
+
+	private final String name;
+
+	private final LocalLogs locals;
+
+	private volatile @Nullable Running running;
+
+	private volatile @Nullable Throwable failure;
+
+	private volatile boolean closed;
+
+	/**
+	 * Creates a transport.
+	 * @param connections returns a new connection to the shared storage
+	 * @param memory holds this instance's copies of the logs, and is empty
+	 * @param name name of this instance for operators, such as that of its host
+	 */
+	public SharedTransport(Supplier<SharedStorage> connections, StorageFactory memory, String name) {
+		this.connections = connections;
+		this.locals = new LocalLogs(memory, connections);
+		this.name = name;
+	}
+
+	/** Returns the storage that belongs to this transport. */
+	public StorageFactory storage() {
+		return this.locals;
+	}
+
+	/**
+	 * Makes a node use this transport and its storage. Its cluster has to be
+	 * {@link SharedStorage#CONFIGURATION}, and its node ID one that no instance ever had.
+	 */
+	public OmniPaxosNode.Builder configure(OmniPaxosNode.Builder builder) {
+		return builder.transport(this).storage(this.locals).fixedVoters(LogInstances.NO_VOTES);
+	}
+
+	/**
+	 * Starts the threads. If the storage is only unavailable, they wait for it.
+	 * @throws StorageException if an operator has to act, such as for a missing table
+	 */
+	@Override
+	public void start(LocalNode self, TransportHandler handler) {
+		List<DefaultReplicatedLog<?>> logs = new ArrayList<>();
+		Map<String, SnapshotPublisher> publishers = new TreeMap<>();
+		for (ReplicatedLog<?> each : handler.logs()) {
+			DefaultReplicatedLog<?> log = (DefaultReplicatedLog<?>) each;
+			logs.add(log);
+			publishers.put(log.name(), new SnapshotPublisher(local(log.name()), log.instances()));
+		}
+		Roster roster = new Roster(self.pid(), this.name, logs);
+		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers, this::fail);
+		LogLoop loop = new LogLoop(this.connections.get(), this.locals.opened(), this::answer, upkeep::offer,
+				(limit) -> logs.forEach((log) -> log.instances().setEntryLimit(limit)), this::fail);
+		this.running = new Running(self.pid(), handler, logs, roster, loop, upkeep);
+		logs.forEach((log) -> log.instances().takeLengthAtStartFrom(() -> loop.firstLength(log.name())));
+		open(loop, upkeep);
+		loop.start("omnipaxos-database");
+		upkeep.start("omnipaxos-database-upkeep");
+	}
+
+	private void open(LogLoop loop, Upkeep upkeep) {
+		try {
+			loop.open();
+			upkeep.renew();
+			upkeep.contact.succeeded();
+		}
+		catch (StorageUnavailableException ex) {
+			logger.debug("The threads retry, and report it", ex);
+		}
+		catch (RuntimeException ex) {
+			this.running = null;
+			try (loop.storage; upkeep.storage) {
+				throw ex;
+			}
+		}
+	}
+
+	private LocalLog local(String log) {
+		return Objects.requireNonNull(this.locals.opened().get(log),
+				"The node does not have the storage of this transport");
+	}
+
+	@Override
+	public void send(String log, List<Envelope> messages) {
+		Running now = this.running;
+		if (now != null) {
+			messages.forEach((envelope) -> take(now, log, envelope.message()));
+		}
+	}
+
+	private void take(Running now, String log, Message message) {
+		if (message instanceof HeartbeatRequest beat) {
+			long length = now.loop().length(log);
+			if (length >= 0 && problem() == null) {
+				answer(log,
+						new HeartbeatReply(beat.session(), beat.round(), LogFeed.BALLOT, LogFeed.BALLOT, true, length));
+			}
+		}
+		else if (message instanceof Question question) {
+			if (question.topic().equals(ClockAnswer.TOPIC)) {
+				now.roster()
+					.time()
+					.ifPresent((time) -> answer(log, new Answer(question.id(), Payload.of(ClockAnswer.of(time)))));
+			}
+		}
+		else if (message instanceof TakeSnapshot order) {
+			now.upkeep().order(log, order.index());
+		}
+		// Like a leader, it admits no more than its memory holds: every instance needs
+		// it.
+		else if (!(message instanceof Propose) || local(log).hasRoom()) {
+			now.loop().offer(log, message);
+		}
+	}
+
+	private void answer(String log, Message message) {
+		Running now = this.running;
+		if (now != null && !this.closed && this.failure == null) {
+			now.handler()
+				.received(log, List.of(new Envelope(SharedStorage.VOTER, now.self(),
+						SharedStorage.CONFIGURATION.configurationId(), message)));
+		}
+	}
+
+	/** Stops all logs: an instance that has lost one must not keep its locks. */
+	private void fail(Throwable cause) {
+		Running now = Objects.requireNonNull(this.running);
+		this.failure = cause;
+		if (cause instanceof HistoryLostException loss) {
+			logger.error("This instance stops all its logs. {}", loss.getMessage());
+			now.upkeep().report(loss);
+		}
+		now.loop().stop();
+		now.upkeep().stop();
+		RuntimeException thrown = (cause instanceof RuntimeException runtime) ? runtime
+				: new StorageException("A thread that uses the database has failed: " + cause, cause);
+		now.logs()
+			.stream()
+			.map(DefaultReplicatedLog::replica)
+			.filter(Objects::nonNull)
+			.forEach((one) -> one.fail(thrown));
+	}
+
+	/** Returns why the logs can't be used now, or {@code null} if they can. */
+	public @Nullable String problem() {
+		Running now = this.running;
+		Throwable cause = this.failure;
+		if (now == null || cause != null) {
+			return (cause != null) ? String.valueOf(cause.getMessage()) : "This node has not been started";
+		}
+		String problem = now.loop().problem();
+		return (problem != null) ? problem : now.upkeep().contact.problem();
+	}
+
+	/** Returns the running instances that have a log, the oldest first. */
+	public List<InstanceReport> instances(ReplicatedLog<?> log) {
+		LogInstances instances = ((DefaultReplicatedLog<?>) log).instances();
+		Optional<NodeId> leader = instances.leader().map(Member::id);
+		return instances.all()
+			.stream()
+			.map((one) -> new InstanceReport(one.id().value(), one.name(), one.self(),
+					leader.equals(Optional.of(one.id())), one.started().toEpochMilli(),
+					one.self() ? log.indexes().decided() : one.index()))
+			.toList();
+	}
+
+	/**
+	 * Returns the lengths of the logs, by name, once a single query has shown the end of
+	 * each.
+	 * @throws IllegalStateException if the node has not been started
+	 */
+	public CompletableFuture<Map<String, Long>> nextLengths() {
+		Running now = this.running;
+		if (now == null) {
+			throw new IllegalStateException("This node has not been started");
+		}
+		return now.loop().nextLengths();
+	}
+
+	/** Describes the lost histories that any instance has found in the last day. */
+	public List<String> losses() {
+		Running now = this.running;
+		return (now != null) ? now.roster().losses() : List.of();
+	}
+
+	@Override
+	public Map<NodeId, PeerConnection> connections() {
+		String problem = problem();
+		return Map.of(SharedStorage.VOTER,
+				new PeerConnection(problem == null, (problem != null) ? problem : VOTER_NAME, 0, 0, 0, 0));
+	}
+
+	@Override
+	public Map<NodeId, String> names() {
+		Running now = this.running;
+		Map<NodeId, String> names = new TreeMap<>((now != null) ? now.roster().names() : Map.of());
+		names.put(SharedStorage.VOTER, VOTER_NAME);
+		return names;
+	}
+
+	@Override
+	public void close() {
+		Running now = this.running;
+		this.closed = true;
+		if (now == null) {
+			return;
+		}
+		now.loop().stop();
+		now.upkeep().stop();
+		long end = System.nanoTime() + STOP_PATIENCE.toNanos();
+		try {
+			if (!now.loop().awaitEnd(end - System.nanoTime()) || !now.upkeep().awaitEnd(end - System.nanoTime())) {
+				logger.warn("This instance stops although the database has not answered its last statement");
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private record Running(NodeId self, TransportHandler handler, List<DefaultReplicatedLog<?>> logs, Roster roster,
+			LogLoop loop, Upkeep upkeep) {
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.omnipaxos.node;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import io.omnipaxos.core.message.Envelope;
+import io.omnipaxos.core.model.NodeId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.node.TestCluster.TEXTS;
+import static io.omnipaxos.node.TestCluster.resultOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** The majority is lost, and a node without a vote has the longest log. */
+@Timeout(90)
+@Tag("full")
+class LoneNodeTests {
+
+	private static final NodeId VOTER = new NodeId(3);
+
+	private static final NodeId AHEAD = new NodeId(4);
+
+	private final TestCluster cluster = TestCluster.of(3);
+
+	/** The node that gets no messages. */
+	private volatile NodeId deaf = NodeId.NONE;
+
+	@AfterEach
+	void stop() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 3, 5 })
+	void onlyTheNodeWithMostEntriesContinues(long pid) {
+		NodeId behind = new NodeId(pid);
+		loseMajorityWithout(behind);
+		if (!behind.equals(VOTER)) {
+			this.cluster.kill(VOTER);
+		}
+		this.deaf = NodeId.NONE;
+
+		awaitRefusal(behind);
+		await().until(node(AHEAD)::canContinueAlone);
+		resultOf(node(AHEAD).continueAlone());
+
+		assertThat(this.cluster.log(AHEAD).readDecidedSuffix(0).orElseThrow().toString()).contains("last");
+	}
+
+	@Test
+	void noSecondNodeContinuesAfterOneThatHadFewerEntries() {
+		loseMajorityWithout(VOTER);
+		await().until(node(VOTER)::canContinueAlone);
+		resultOf(node(VOTER).continueAlone());
+
+		this.deaf = NodeId.NONE;
+
+		awaitRefusal(AHEAD);
+	}
+
+	private void loseMajorityWithout(NodeId behind) {
+		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5))).decorating(this::losing);
+		LongStream.rangeClosed(1, 5).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
+		this.deaf = behind;
+		LongStream.range(0, 5).forEach((count) -> resultOf(this.cluster.log(AHEAD).append("last")));
+		this.cluster.kill(new NodeId(1));
+		this.cluster.kill(new NodeId(2));
+	}
+
+	/** Asks only once no majority is left that could be the reason. */
+	private void awaitRefusal(NodeId pid) {
+		await().until(() -> {
+			var connectivity = node(pid).log(TEXTS).status().connectivity();
+			return !connectivity.leader() && !connectivity.prepareQuorum() && !node(pid).canContinueAlone();
+		});
+	}
+
+	private Transport losing(Transport transport) {
+		return new TransportDecorator(transport) {
+
+			@Override
+			public void send(String log, List<Envelope> messages) {
+				NodeId deaf = LoneNodeTests.this.deaf;
+				super.send(log, messages.stream().filter((message) -> !message.to().equals(deaf)).toList());
+			}
+
+		};
+	}
+
+	private OmniPaxosNode node(NodeId pid) {
+		return this.cluster.node(pid);
+	}
+
+}

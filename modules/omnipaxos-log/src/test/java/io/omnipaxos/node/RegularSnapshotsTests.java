@@ -1,0 +1,152 @@
+package io.omnipaxos.node;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import io.omnipaxos.core.Limits;
+import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDecorator;
+import io.omnipaxos.core.storage.StorageFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.node.TestCluster.resultOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+class RegularSnapshotsTests {
+
+	private static final Limits SMALL_PIECES = new Limits(1000, 100_000, 100_000, 200, 100_000, 100_000);
+
+	private final AtomicBoolean fails = new AtomicBoolean();
+
+	private final EntryType<String> texts = TextSnapshotter.type(() -> {
+		if (this.fails.get()) {
+			throw new IllegalStateException("The test wants it");
+		}
+	});
+
+	/** Number of pieces of a snapshot that still fit. */
+	private final AtomicInteger room = new AtomicInteger(Integer.MAX_VALUE);
+
+	private final StorageFactory storage = new Disk() {
+
+		@Override
+		public Storage open(String log) {
+			return new StorageDecorator(super.open(log)) {
+
+				@Override
+				public boolean hasRoomForSnapshot(long bytes) {
+					return RegularSnapshotsTests.this.room.getAndUpdate((left) -> Math.max(left - 1, 0)) > 0;
+				}
+
+			};
+		}
+
+	};
+
+	@Test
+	void aLogIsFoldedEachTimeItHasGrownByAsMuch() {
+		try (OmniPaxosNode node = start(100)) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(texts(0, 99)));
+			resultOf(log.append("99"));
+			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isBetween(99L, 100L));
+			resultOf(log.appendAll(texts(100, 250)));
+			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isBetween(200L, 250L));
+
+			long compacted = log.indexes().compacted();
+			assertThat(log.read(0)).hasValue(new LogEntry.Snapshotted<>(0, compacted, texts(0, (int) compacted)));
+		}
+	}
+
+	@Test
+	void aLogThatGrewBeforeIsFoldedAfterTheStart() {
+		try (OmniPaxosNode node = start(1000)) {
+			resultOf(node.log(this.texts).appendAll(texts(0, 200)));
+		}
+		try (OmniPaxosNode node = start(100)) {
+			await().untilAsserted(() -> assertThat(node.log(this.texts).indexes().compacted()).isPositive());
+		}
+	}
+
+	@Test
+	void oneThatFailsIsTriedAgainWhenTheLogHasGrown() {
+		this.fails.set(true);
+		try (OmniPaxosNode node = start(100)) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(texts(0, 150)));
+			assertThat(log.snapshot(true)).failsWithin(Duration.ofSeconds(30));
+			assertThat(log.indexes().compacted()).isZero();
+
+			this.fails.set(false);
+			resultOf(log.appendAll(texts(150, 300)));
+			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isGreaterThan(200));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 2 })
+	void oneThatDoesNotFitTheDiskIsTriedAgainWhenTheLogHasGrown(int pieces) {
+		this.room.set(pieces);
+		try (OmniPaxosNode node = start(1000)) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(texts(0, 150)));
+			assertThat(log.snapshot(true)).failsWithin(Duration.ofSeconds(30))
+				.withThrowableThat()
+				.withMessageContaining("There is no space for the");
+			assertThat(log.indexes().compacted()).isZero();
+
+			this.room.set(Integer.MAX_VALUE);
+			resultOf(log.appendAll(texts(150, 1100)));
+			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isGreaterThan(200));
+		}
+	}
+
+	@Test
+	void aLogInMemoryIsFoldedByBytesLongBeforeItIsFull() {
+		try (OmniPaxosNode node = start(100_000, new MemoryStorageFactory("data", 0, 100_000))) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(Collections.nCopies(40, "x".repeat(900))));
+
+			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isPositive());
+		}
+	}
+
+	@Test
+	void noEntriesAtAllAreNoInterval() {
+		assertThatIllegalArgumentException().isThrownBy(() -> start(0)).withMessageContaining("at least one");
+	}
+
+	private OmniPaxosNode start(long every) {
+		return start(every, this.storage);
+	}
+
+	private OmniPaxosNode start(long every, StorageFactory storage) {
+		OmniPaxosNode node = OmniPaxosNode
+			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1),
+					ServerConfig.of(new NodeId(1)).withElectionTickTimeout(5).withLimits(SMALL_PIECES)))
+			.storage(storage)
+			.log(this.texts)
+			.snapshotEvery(every)
+			.build();
+		node.start();
+		return node;
+	}
+
+	private static List<String> texts(int from, int to) {
+		return IntStream.range(from, to).mapToObj(Integer::toString).toList();
+	}
+
+}

@@ -1,0 +1,270 @@
+package io.omnipaxos.node.health;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.ReplicaStatus.PeerStatus;
+import io.omnipaxos.core.Role;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.log.WriteBarrier;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.state.Replicated;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says whether a node can serve, and if not, why. It can if every log can decide and is
+ * up to date, and every replicated state has applied its log. Once a log was healthy, a
+ * problem has to last for the node's {@linkplain OmniPaxosNode#tolerance() tolerance}, so
+ * that an election is not reported. Thread-safe; no method waits.
+ * <p>
+ * Without Spring Boot, do this after the node has started: <pre class="code">
+ * NodeHealth health = new NodeHealth(node);
+ * scheduler.scheduleAtFixedRate(health::check, 0, health.checkInterval().toNanos(), NANOSECONDS);
+ * </pre>
+ */
+public final class NodeHealth {
+
+	/** The tolerance of a node is six heartbeat rounds. */
+	private static final int CHECKS_PER_TOLERANCE = 6;
+
+	private final OmniPaxosNode node;
+
+	private final Duration tolerance;
+
+	private final Map<String, LogHealth> logs = new ConcurrentHashMap<>();
+
+	/** States by the names of their logs. */
+	private final Map<String, StateHealthCheck> states = new ConcurrentHashMap<>();
+
+	private volatile long startedAt;
+
+	/**
+	 * Creates the health of a node. Until the first check, it reports
+	 * {@link HealthCode#NOT_STARTED}.
+	 */
+	public NodeHealth(OmniPaxosNode node) {
+		this.node = node;
+		this.tolerance = node.tolerance();
+	}
+
+	/**
+	 * Includes a state with another implementation of {@link Replicated}. Those that were
+	 * created on the node are included anyway.
+	 */
+	public void include(Replicated<?> state) {
+		this.states.putIfAbsent(state.log().name(), new StateHealthCheck(state));
+	}
+
+	/** Returns how often {@link #check()} is to be called: once per heartbeat round. */
+	public Duration checkInterval() {
+		return this.tolerance.dividedBy(CHECKS_PER_TOLERANCE);
+	}
+
+	/**
+	 * Records the progress of the logs, so that a reason does not depend on when it was
+	 * last requested. To be called {@linkplain #checkInterval() regularly} once the node
+	 * has started, by one thread at a time.
+	 */
+	public void check() {
+		if (this.logs.isEmpty()) {
+			this.startedAt = System.nanoTime();
+			Replicated.allOn(this.node).forEach(this::include);
+		}
+		for (ReplicatedLog<?> log : this.node.logs()) {
+			LogHealth watch = this.logs.computeIfAbsent(log.name(),
+					(name) -> new LogHealth(log::status, System::nanoTime, this.node::nameOf));
+			if (isAwaited(log)) {
+				watch.excuse();
+			}
+			watch.check();
+			if (this.states.containsKey(log.name())) {
+				reason(log);
+			}
+		}
+	}
+
+	/**
+	 * Returns whether no log has a reason that is {@linkplain HealthCode#isDown() down}.
+	 */
+	public boolean isUp() {
+		return this.node.logs()
+			.stream()
+			.map(this::reason)
+			.noneMatch((reason) -> reason != null && reason.code().isDown());
+	}
+
+	/**
+	 * Returns whether a new log only waits for the upgrade of the application on most
+	 * nodes, or on all nodes if the members have changed before. Health does not report
+	 * such a log, as a rolling upgrade would otherwise stop at the first node. The log
+	 * may contain entries if the release was rolled back and is deployed again.
+	 */
+	private boolean isAwaited(ReplicatedLog<?> log) {
+		if (this.node.isAwaited(log.name())) {
+			return true;
+		}
+		if (!this.node.awaitedNodes(log.name()).isEmpty()) {
+			return false;
+		}
+		ReplicaStatus status = log.status();
+		// After a restart, a node follows its last known leader until it has a new one.
+		boolean serves = status.role() == Role.LEADING
+				|| (status.role() == Role.FOLLOWING && status.connectivity().leader());
+		LogHealth watch = this.logs.get(log.name());
+		boolean used = status.indexes().accepted() > 0 && (watch == null || watch.hasServed());
+		if (status.learner() || serves || used || System.nanoTime() - this.startedAt < this.tolerance.toNanos()) {
+			return false;
+		}
+		int without = peersWithout(log).size();
+		long heard = status.peers().stream().filter(PeerStatus::connected).count();
+		return (without > 0 || !status.connectivity().prepareQuorum())
+				&& 1 + heard + without >= status.configuration().prepareQuorum();
+	}
+
+	/**
+	 * Returns the peers that take part in other logs of this node, but don't have this
+	 * one. A peer with a different log of this name is no reason to wait.
+	 */
+	private List<NodeId> peersWithout(ReplicatedLog<?> log) {
+		Set<NodeId> elsewhere = this.node.logs()
+			.stream()
+			.flatMap((other) -> other.status().peers().stream())
+			.filter(PeerStatus::connected)
+			.map(PeerStatus::pid)
+			.collect(Collectors.toSet());
+		return log.status()
+			.peers()
+			.stream()
+			.filter((peer) -> !peer.connected() && !peer.holdsAnotherLog() && elsewhere.contains(peer.pid()))
+			.map(PeerStatus::pid)
+			.toList();
+	}
+
+	/**
+	 * Returns why a log or its state is not available. If both are, returns what needs
+	 * attention, or {@code null}.
+	 */
+	public @Nullable HealthReason reason(ReplicatedLog<?> log) {
+		Throwable failure = this.node.failure(log.name());
+		HealthReason reason = (failure != null) ? HealthReason.of(failure) : reasonAgainstLog(log);
+		StateHealthCheck state = this.states.get(log.name());
+		HealthReason further = (state != null) ? state.reason(reason == null && !isAwaited(log)) : null;
+		if (reason == null && (further == null || !further.code().isDown())) {
+			reason = notice(log);
+		}
+		return (reason != null) ? reason : (further != null) ? further : lostWrites();
+	}
+
+	private @Nullable HealthReason lostWrites() {
+		List<String> losses = (this.node.transport() instanceof SharedTransport shared) ? shared.losses() : List.of();
+		return losses.isEmpty() ? null : HealthCode.WRITES_LOST.with(losses.get(losses.size() - 1));
+	}
+
+	private @Nullable HealthReason notice(ReplicatedLog<?> log) {
+		if (isAwaited(log)) {
+			List<NodeId> without = peersWithout(log);
+			return HealthCode.NEW_LOG.with(without.isEmpty() ? "all members" : text(without));
+		}
+		ReplicaStatus status = log.status();
+		// Instances that share a log need no vote.
+		if (status.learner() && !this.node.hasFixedVoters()) {
+			boolean member = status.configuration().nodes().contains(status.pid());
+			return (member ? HealthCode.VOTE_LOST : HealthCode.NO_VOTE).with(status.configuration());
+		}
+		return null;
+	}
+
+	private @Nullable HealthReason reasonAgainstLog(ReplicatedLog<?> log) {
+		LogHealth watch = this.logs.get(log.name());
+		if (watch == null) {
+			return HealthCode.NOT_STARTED.with();
+		}
+		// During a write, the status of the log does not change.
+		Duration writing = this.node.writing(log.name());
+		if (writing.compareTo(this.tolerance) > 0) {
+			return HealthCode.STORAGE_STALLED.with(writing.toMillis());
+		}
+		Duration heldUp = this.node.heldUp(log.name());
+		if (!heldUp.isZero()) {
+			return HealthCode.THREAD_BLOCKED.with(heldUp.toMillis());
+		}
+		if (this.node.missingLogs().contains(log.name())) {
+			return HealthCode.EMPTY_START
+				.with("An earlier release had this log, and no instance that can be reached has"
+						+ " it. It waits for one. If they are lost permanently, start it empty: POST {\"acceptEmptyStart\":"
+						+ " true} to /actuator/omnipaxos, on this machine or with the header OmniPaxos-Secret");
+		}
+		HealthReason reason = watch.reasonAgainst(this.tolerance);
+		if (reason != null) {
+			return explained(log, reason);
+		}
+		String refused = this.node.writesRefused();
+		if (refused != null) {
+			return HealthCode.SECOND_CLUSTER.with(refused);
+		}
+		return (log instanceof DefaultReplicatedLog<?> own) ? reasonAgainstWrites(log, own.gate().barrier()) : null;
+	}
+
+	private @Nullable HealthReason reasonAgainstWrites(ReplicatedLog<?> log, WriteBarrier barrier) {
+		if (barrier.refusal() instanceof MissingDataException missing) {
+			return missing.code().with(missing.getMessage());
+		}
+		return (barrier.isHolding() && !isAwaited(log))
+				? HealthCode.NOT_STARTED.with().and("It checks whether another cluster of its name has left data")
+				: null;
+	}
+
+	private HealthReason explained(ReplicatedLog<?> log, HealthReason reason) {
+		if (this.node.transport() instanceof SharedTransport shared && !log.status().connectivity().leader()) {
+			String problem = shared.problem();
+			return (problem != null) ? HealthCode.DATABASE_UNAVAILABLE.with(problem) : HealthCode.CATCHING_UP.with();
+		}
+		List<NodeId> missing = this.node.awaitedNodes(log.name());
+		if (!missing.isEmpty() && (reason.code() == HealthCode.NO_QUORUM || reason.code() == HealthCode.NO_LEADER)) {
+			return HealthCode.NEW_CLUSTER.with(text(missing));
+		}
+		if (reason.code() == HealthCode.CONFIGURATION_UNKNOWN) {
+			return reason.and(
+					"If the log was created in a later configuration than the first, set 'omnipaxos.cluster.begun-in.%s' to its number"
+						.formatted(log.name()));
+		}
+		if (reason.code() == HealthCode.NO_QUORUM && this.node.isInMemory() && log.indexes().decided() > 0) {
+			return withWayOut(log,
+					reason.and("Don't restart this node: its logs are in memory, and may be the last copy"));
+		}
+		return withPeersWithout(log, reason);
+	}
+
+	private HealthReason withWayOut(ReplicatedLog<?> log, HealthReason reason) {
+		if (this.node.canContinueAlone()) {
+			return reason.and("If the others are lost permanently, it can continue alone, without their last writes."
+					+ " If several remain, choose the one with most decided entries. First stop all other nodes that"
+					+ " have entries of this log, also those without a vote. Keep nodes without this log running. Then"
+					+ " POST {\"alone\": true} to /actuator/omnipaxos, on this machine or with the header"
+					+ " OmniPaxos-Secret");
+		}
+		List<NodeId> ahead = this.node.nodesAhead();
+		return ahead.isEmpty() ? withPeersWithout(log, reason)
+				: reason.and("It can't continue alone, as it is behind %s. Follow the advice of health there"
+					.formatted(text(ahead)));
+	}
+
+	private HealthReason withPeersWithout(ReplicatedLog<?> log, HealthReason reason) {
+		List<NodeId> without = peersWithout(log);
+		return without.isEmpty() ? reason
+				: reason.and("This node reaches %s for other logs, but not for this one".formatted(text(without)));
+	}
+
+	private String text(List<NodeId> nodes) {
+		return HealthReason.text(nodes, this.node::nameOf);
+	}
+
+}

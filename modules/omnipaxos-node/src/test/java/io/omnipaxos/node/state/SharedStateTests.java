@@ -1,0 +1,179 @@
+package io.omnipaxos.node.state;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.state.StateStatus.Condition;
+import io.omnipaxos.test.internal.MemoryDatabase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
+
+/** What states ask their peers, for instances that only share a database. */
+@Tag("full")
+@Timeout(60)
+class SharedStateTests {
+
+	private static final AtomicInteger CALLS = new AtomicInteger();
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private final MemoryDatabase database = new MemoryDatabase();
+
+	private final List<OmniPaxosNode> nodes = new ArrayList<>();
+
+	@AfterEach
+	void stop() {
+		this.nodes.forEach(OmniPaxosNode::close);
+	}
+
+	@Test
+	void anInstanceThatDiffersSaysSoAndTakesNoSnapshot() {
+		List<Replicated<Total>> states = List.of(start(), start(), start());
+		// An instance answers no comparison that arrives together with its first entry.
+		states.get(0).keepAnswers(100).join();
+		states.forEach((state) -> state.read((total) -> total.value).join());
+		CALLS.set(0);
+
+		states.get(0).submit(new Guess()).join();
+
+		await().atMost(PATIENCE).until(() -> states.stream().filter(SharedStateTests::differs).count() == 1);
+		Replicated<Total> different = states.stream().filter(SharedStateTests::differs).findFirst().orElseThrow();
+		assertThatThrownBy(() -> different.log().snapshot(false).join()).hasMessageContaining("differs");
+		assertThatThrownBy(() -> different.takeFromOthers().join()).hasMessageContaining("Restart this instance");
+	}
+
+	@Test
+	void anEffectIsOnlyForgottenOnceNoRunningInstanceHasIt() {
+		Replicated<Total> having = start();
+		having.effects().need("pay", Counted.class);
+		having.submit(new Count()).join();
+		await().atMost(PATIENCE)
+			.until(() -> this.database.connect().instances().get(0).facts().toString().contains("pay"));
+		Replicated<Total> other = start();
+		other.submit(new Count()).join();
+
+		assertThatThrownBy(() -> other.effects().forget("pay").join()).hasMessageContaining("[2] have the effect pay");
+		this.nodes.get(0).close();
+		await().atMost(PATIENCE).until(other.log()::isLeader);
+		other.effects().forget("pay").join();
+	}
+
+	@Test
+	void aNewEffectGetsOnlyTheEventsAfterTheStartOfItsInstance() {
+		Replicated<Total> earlier = start();
+		earlier.submit(new Count()).join();
+		Replicated<Total> later = start();
+		earlier.submit(new Count()).join();
+		CompletableFuture<Event<Counted>> first = new CompletableFuture<>();
+
+		later.effects().follow("pay", Counted.class, (event) -> {
+			first.complete(event);
+			return null;
+		}, FollowOptions.DEFAULT);
+		earlier.submit(new Count()).join();
+
+		assertThat(first.join().value()).isEqualTo(new Counted(2));
+	}
+
+	@Test
+	void anInstanceWhoseStateHasStoppedLeavesTheScheduledCommandsToTheNextOne() {
+		Replicated<Total> oldest = start(ClusterClock.SYSTEM, StateType.of(Total.class, Guess.class));
+		Replicated<Total> upgraded = start();
+
+		upgraded.submitLater(null, Instant.now(), new Count()).join();
+		upgraded.submit(new Count()).join();
+		upgraded.submitLater(null, Instant.now(), new Count()).join();
+
+		await().atMost(PATIENCE).until(() -> upgraded.read((total) -> total.value).join() == 3);
+		await().atMost(PATIENCE).until(() -> oldest.status().condition() == Condition.WAITING_FOR_UPGRADE);
+		await().atMost(PATIENCE).until(() -> !oldest.log().isLeader());
+	}
+
+	@Test
+	void theClockOfTheDatabaseCountsIfThatOfAnInstanceIsBehind() {
+		Replicated<Total> state = start(InstantSource.offset(InstantSource.system(), Duration.ofHours(-1)));
+
+		assertThat(state.submit(new Count()).join()).isCloseTo(Instant.now(), within(1, ChronoUnit.MINUTES));
+	}
+
+	private static boolean differs(Replicated<Total> state) {
+		return state.status().condition() == Condition.DIVERGED;
+	}
+
+	private Replicated<Total> start() {
+		return start(ClusterClock.SYSTEM);
+	}
+
+	private Replicated<Total> start(InstantSource clock) {
+		return start(clock, StateType.of(Total.class, Count.class, Guess.class));
+	}
+
+	private Replicated<Total> start(InstantSource clock, StateType<Total> commands) {
+		NodeId id = new NodeId(this.nodes.size() + 2L);
+		StateType<Total> type = commands.publishing(Counted.class).comparedEvery(Duration.ofMillis(50));
+		OmniPaxosNode node = new SharedTransport(this.database::connect, new MemoryStorageFactory(id.toString(), 0),
+				"host")
+			.configure(OmniPaxosNode.builder(
+					new OmniPaxosConfig(SharedStorage.CONFIGURATION, ServerConfig.of(id).withElectionTickTimeout(5))))
+			.log(type.log())
+			.build();
+		Replicated<Total> state = type.on(node, clock);
+		this.nodes.add(node);
+		node.start();
+		state.read((total) -> total.value).join();
+		return state;
+	}
+
+	public static class Total {
+
+		long value;
+
+	}
+
+	public record Counted(long value) {
+	}
+
+	public record Count() implements Command<Total, Instant> {
+
+		@Override
+		public Instant applyTo(Total total, Applied at) {
+			at.publish(new Counted(++total.value));
+			return at.time();
+		}
+
+	}
+
+	/** Has another result on the first instance that applies it. */
+	public record Guess() implements Command<Total, Long> {
+
+		@Override
+		public Long applyTo(Total total, Applied at) {
+			total.value += (CALLS.getAndIncrement() == 0) ? 1 : 2;
+			return total.value;
+		}
+
+	}
+
+}

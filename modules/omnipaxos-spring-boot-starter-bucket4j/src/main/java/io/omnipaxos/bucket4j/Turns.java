@@ -1,0 +1,172 @@
+package io.omnipaxos.bucket4j;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+import io.github.bucket4j.TimeMeter;
+import io.github.bucket4j.TimeoutException;
+import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
+import io.github.bucket4j.distributed.remote.CommandResult;
+import io.github.bucket4j.distributed.remote.MutableBucketEntry;
+import io.github.bucket4j.distributed.remote.Request;
+import io.omnipaxos.bucket4j.BucketTable.Stored;
+import io.omnipaxos.bucket4j.BucketTable.Swap;
+import io.omnipaxos.node.state.Replicated;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the callers of a bucket in turns. A turn reads the bucket once, computes the
+ * answers of all callers that wait, and submits one swap. If each caller swapped, most
+ * swaps of a busy bucket would conflict. Thread-safe.
+ */
+final class Turns {
+
+	/** A longer life is no limit, and could not be scheduled. */
+	private static final long LONGEST_LIFE = Duration.ofDays(36_500).toMillis();
+
+	private final Replicated<BucketTable> table;
+
+	private final int maxBuckets;
+
+	private final TimeMeter clock;
+
+	private final long timeoutNanos;
+
+	/** For each bucket that has a turn, the callers for the next one. */
+	private final Map<String, List<Caller<?>>> waiting = new HashMap<>();
+
+	Turns(Replicated<BucketTable> table, int maxBuckets, TimeMeter clock, long timeoutNanos) {
+		this.table = table;
+		this.maxBuckets = maxBuckets;
+		this.clock = clock;
+		this.timeoutNanos = timeoutNanos;
+	}
+
+	/** The future completes on the thread of the state. */
+	<T> CompletableFuture<CommandResult<T>> execute(String id, Request<T> request) {
+		Caller<T> caller = new Caller<>(request, limited(new CompletableFuture<>()));
+		synchronized (this.waiting) {
+			List<Caller<?>> next = this.waiting.putIfAbsent(id, new ArrayList<>());
+			if (next != null) {
+				next.add(caller);
+				return caller.answer();
+			}
+		}
+		serve(id, List.of(caller));
+		return caller.answer();
+	}
+
+	/** Every failure of the cluster has one type, so that applications catch them all. */
+	<T> CompletableFuture<T> fromCluster(CompletableFuture<T> answer) {
+		return limited(answer).exceptionally((failure) -> {
+			throw unavailable(failure);
+		});
+	}
+
+	TimeoutException unavailable(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		// The only checked exception is that of the time limit.
+		return new TimeoutException((cause instanceof RuntimeException) ? "The cluster can't answer: " + cause
+				: "The cluster has not answered in time. Check whether a majority of the nodes run, and reach each other",
+				this.timeoutNanos, this.timeoutNanos);
+	}
+
+	private <T> CompletableFuture<T> limited(CompletableFuture<T> answer) {
+		return answer.orTimeout(this.timeoutNanos, TimeUnit.NANOSECONDS);
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void serve(String id, List<Caller<?>> callers) {
+		fromCluster(this.table.read((buckets) -> buckets.get(id))).thenCompose((found) -> attempt(id, callers, found))
+			.whenComplete((done, failure) -> {
+				if (failure != null) {
+					callers.forEach((caller) -> caller.answer().completeExceptionally(failure));
+				}
+				serveNext(id);
+			});
+	}
+
+	private void serveNext(String id) {
+		List<Caller<?>> next;
+		synchronized (this.waiting) {
+			next = Objects.requireNonNull(this.waiting.remove(id));
+			if (next.isEmpty()) {
+				return;
+			}
+			this.waiting.put(id, new ArrayList<>());
+		}
+		serve(id, next);
+	}
+
+	private CompletableFuture<Void> attempt(String id, List<Caller<?>> callers, Stored found) {
+		Turn turn = new Turn(found, this.clock.currentTimeNanos());
+		callers.stream().filter((caller) -> !caller.answer().isDone()).forEach(turn::compute);
+		if (turn.changed == null) {
+			return turn.answer();
+		}
+		return fromCluster(this.table.submit(new Swap(id, found.version(), turn.changed, this.maxBuckets)))
+			.thenCompose((swap) -> switch (swap.outcome()) {
+				case SWAPPED -> turn.answer();
+				case CONFLICT -> attempt(id, callers, swap.found());
+				case FULL -> throw new IllegalStateException(("There is no room for another bucket until others expire."
+						+ " To keep more than %s, raise 'omnipaxos.bucket4j.max-buckets'")
+					.formatted(this.maxBuckets));
+			});
+	}
+
+	private record Caller<T>(Request<T> request, CompletableFuture<CommandResult<T>> answer) {
+	}
+
+	/** What the callers do to a bucket, and their answers if no other instance does. */
+	private static final class Turn {
+
+		private final List<Runnable> answers = new ArrayList<>();
+
+		private final long nanos;
+
+		private byte @Nullable [] bytes;
+
+		private @Nullable Stored changed;
+
+		Turn(Stored found, long nanos) {
+			this.nanos = nanos;
+			this.bytes = (found.end() > System.currentTimeMillis()) ? found.bytes() : null;
+		}
+
+		<T> void compute(Caller<T> caller) {
+			try {
+				Request<T> request = caller.request();
+				MutableBucketEntry bucket = new MutableBucketEntry(this.bytes);
+				CommandResult<T> result = request.getCommand().execute(bucket, this.nanos);
+				if (bucket.isStateModified()) {
+					long end = end(bucket, request.getExpirationStrategy());
+					this.bytes = bucket.getStateBytes(request.getBackwardCompatibilityVersion());
+					this.changed = new Stored(0, end, this.bytes);
+				}
+				this.answers.add(() -> caller.answer().complete(result));
+			}
+			catch (RuntimeException ex) {
+				caller.answer().completeExceptionally(ex);
+			}
+		}
+
+		private long end(MutableBucketEntry bucket, @Nullable ExpirationAfterWriteStrategy strategy) {
+			long life = (strategy != null) ? strategy.calculateTimeToLiveMillis(bucket.get(), this.nanos) : -1;
+			return (life < 0 || life > LONGEST_LIFE) ? BucketTable.NEVER : System.currentTimeMillis() + life;
+		}
+
+		CompletableFuture<Void> answer() {
+			this.answers.forEach(Runnable::run);
+			return CompletableFuture.completedFuture(null);
+		}
+
+	}
+
+}

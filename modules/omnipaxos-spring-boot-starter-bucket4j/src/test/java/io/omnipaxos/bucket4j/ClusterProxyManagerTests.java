@@ -1,0 +1,154 @@
+package io.omnipaxos.bucket4j;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.TimeoutException;
+import io.github.bucket4j.distributed.AsyncBucketProxy;
+import io.github.bucket4j.distributed.proxy.ClientSideConfig;
+import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.omnipaxos.boot.test.OmniPaxosTest;
+import io.omnipaxos.boot.test.TestCluster;
+import io.omnipaxos.bucket4j.OmniPaxosBucket4jAutoConfiguration.Settings;
+import io.omnipaxos.node.OmniPaxosNode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+import org.springframework.context.annotation.Bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
+
+@Tag("full")
+@TestMethodOrder(OrderAnnotation.class)
+@OmniPaxosTest(classes = { Limits.class, ClusterProxyManagerTests.Patience.class },
+		properties = "omnipaxos.bucket4j.max-buckets=3")
+class ClusterProxyManagerTests {
+
+	private final TestCluster cluster;
+
+	ClusterProxyManagerTests(TestCluster cluster) {
+		this.cluster = cluster;
+	}
+
+	@BeforeEach
+	void removeBuckets() {
+		ProxyManager<String> buckets = buckets(1);
+		List.of("a", "b", "c", "d").forEach(buckets::removeProxy);
+		this.cluster.running()
+			.forEach((node) -> this.cluster.replicated(node, BucketTable.class).read((any) -> true).join());
+	}
+
+	@Test
+	void hotKeyGrantsExactlyItsLimitInFewCommands() {
+		long before = decided();
+		// The calls wait together, however slowly they are made.
+		this.cluster.running().forEach(this.cluster::isolate);
+		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+		for (int call = 0; call < 900; call++) {
+			AsyncBucketProxy bucket = buckets(1 + call % 3).asAsync()
+				.builder()
+				.build("a", () -> CompletableFuture.completedFuture(Limits.daily(600)));
+			answers.add(bucket.tryConsume(1));
+		}
+		this.cluster.heal();
+		assertThat(answers.stream().filter(CompletableFuture::join).count()).isEqualTo(600);
+		assertThat(decided() - before).isLessThan(600);
+	}
+
+	@Test
+	void refusedRequestWritesNothing() {
+		Bucket bucket = bucket(1, "a");
+		assertThat(bucket.tryConsume(5)).isTrue();
+		long version = version();
+		assertThat(bucket(2, "a").tryConsume(1)).isFalse();
+		assertThat(version()).isEqualTo(version);
+	}
+
+	/** Is the last, because all buckets soon expire once the days have passed. */
+	@Test
+	@Order(Integer.MAX_VALUE)
+	void newKeysAreRefusedAtTheLimitUntilBucketsExpire() {
+		List.of("a", "b", "c").forEach((key) -> bucket(1, key).tryConsume(1));
+		assertThatIllegalStateException().isThrownBy(() -> bucket(2, "d").tryConsume(1))
+			.withMessageContaining("max-buckets");
+		assertThat(bucket(2, "a").tryConsume(4)).isTrue();
+		this.cluster.pass(Duration.ofDays(2));
+		await().atMost(Duration.ofMinutes(1))
+			.ignoreException(IllegalStateException.class)
+			.until(() -> bucket(2, "d").tryConsume(1));
+	}
+
+	@Test
+	void refusalOfTheClusterIsThrownLikeAMissingMajority() {
+		OmniPaxosNode node = this.cluster.bean(1, OmniPaxosNode.class);
+		node.refuseWrites("a test");
+		try {
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> bucket(1, "a").tryConsume(1))
+				.withMessageContaining("a test");
+		}
+		finally {
+			node.refuseWrites(null);
+		}
+	}
+
+	@Test
+	void defaultLimitFitsTheHeap() {
+		assertThat(new Settings(null).maxBucketsIn(250_000_000)).isEqualTo(25_000);
+		assertThat(new Settings(null).maxBucketsIn(Long.MAX_VALUE)).isEqualTo(100_000);
+	}
+
+	@Test
+	void callsThrowWithoutAMajorityAndWorkAfterwards() {
+		this.cluster.isolate(3);
+		Bucket impatient = new ClusterProxyManager(this.cluster.replicated(3, BucketTable.class), 3,
+				ClientSideConfig.getDefault())
+			.getProxy("a", () -> Limits.daily(5));
+		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> impatient.tryConsume(1))
+			.withMessageContaining("majority");
+		this.cluster.heal();
+		assertThat(bucket(3, "a").tryConsume(5)).isTrue();
+		await().atMost(Duration.ofMinutes(1))
+			.ignoreException(TimeoutException.class)
+			.until(() -> impatient.getAvailableTokens() == 0);
+	}
+
+	private long version() {
+		return this.cluster.replicated(1, BucketTable.class)
+			.read((table) -> table.get(ClusterProxyManager.id("a")).version())
+			.join();
+	}
+
+	private long decided() {
+		return this.cluster.replicated(1, BucketTable.class).log().indexes().decided();
+	}
+
+	private Bucket bucket(long node, String key) {
+		return Limits.bucket(this.cluster.context(node), key, 5);
+	}
+
+	@SuppressWarnings("unchecked")
+	private ProxyManager<String> buckets(long node) {
+		return this.cluster.bean(node, ProxyManager.class);
+	}
+
+	/** A busy machine may need more than the default of three seconds. */
+	static class Patience {
+
+		@Bean
+		ClientSideConfig patientConfig() {
+			return ClientSideConfig.getDefault().withRequestTimeout(Duration.ofMinutes(1));
+		}
+
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.omnipaxos.cache;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The evictions of one transaction, which are sent when it has completed. Before, another
+ * request could cache the old row again. They are also sent after a rollback, because
+ * uncommitted data may have been cached. For the thread of the transaction.
+ */
+final class TransactionEvictions implements TransactionSynchronization {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransactionEvictions.class);
+
+	/** Spares hits the search for their transaction. */
+	private static final AtomicInteger OPEN = new AtomicInteger();
+
+	private final Evictions evictions;
+
+	private final Set<Integer> slots = new LinkedHashSet<>();
+
+	/** For each slot, what stores its new value, given the index of the eviction. */
+	private final Map<Integer, Consumer<Long>> updates = new HashMap<>();
+
+	private TransactionEvictions(Evictions evictions) {
+		this.evictions = evictions;
+	}
+
+	/**
+	 * Evicts a slot at once, or when the current transaction has completed.
+	 * @param update gets the index of the eviction, unless it is rolled back or overtaken
+	 */
+	static void evict(Evictions evictions, int slot, Consumer<Long> update) {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()
+				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+			update.accept(evictions.evict(List.of(slot)));
+			return;
+		}
+		TransactionEvictions current = current(evictions);
+		if (current == null) {
+			current = new TransactionEvictions(evictions);
+			TransactionSynchronizationManager.registerSynchronization(current);
+			OPEN.incrementAndGet();
+		}
+		current.slots.add(slot);
+		current.updates.put(slot, update);
+	}
+
+	/**
+	 * Returns whether the current transaction has evicted a slot. Then it must see its
+	 * own changes, and the other threads must not.
+	 */
+	static boolean hasEvicted(Evictions evictions, int slot) {
+		TransactionEvictions current = (OPEN.get() > 0) ? current(evictions) : null;
+		return current != null && current.slots.contains(slot);
+	}
+
+	private static @Nullable TransactionEvictions current(Evictions evictions) {
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			for (TransactionSynchronization any : TransactionSynchronizationManager.getSynchronizations()) {
+				if (any instanceof TransactionEvictions found && found.evictions == evictions) {
+					return found;
+				}
+			}
+		}
+		return null;
+	}
+
+	/** Listeners for the end of the transaction find the caches evicted. */
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void savepointRollback(Object savepoint) {
+		this.updates.clear();
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		OPEN.decrementAndGet();
+		try {
+			long index = this.evictions.evict(List.copyOf(this.slots));
+			if (status == STATUS_COMMITTED) {
+				this.updates.values().forEach((update) -> update.accept(index));
+			}
+		}
+		catch (IllegalStateException ex) {
+			logger.warn("A transaction has completed, and other instances may still serve old values. {}",
+					ex.getMessage());
+		}
+	}
+
+}

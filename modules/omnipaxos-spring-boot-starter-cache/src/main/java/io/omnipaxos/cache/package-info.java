@@ -1,0 +1,13 @@
+/**
+ * Caches whose values stay in their instance, and whose evictions hold on all instances.
+ * <p>
+ * Each value has a <i>stamp</i>: how far its instance had followed the evictions before
+ * the value was loaded. It counts while no later eviction of its <i>slot</i> is known,
+ * and the instance has a lease. An eviction returns when every instance with a lease
+ * knows it. Read {@link io.omnipaxos.cache.Freshness} first, then
+ * {@link io.omnipaxos.cache.Evictions}.
+ */
+@NullMarked
+package io.omnipaxos.cache;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,251 @@
+package io.omnipaxos.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+
+import io.omnipaxos.boot.test.OmniPaxosTest;
+import io.omnipaxos.boot.test.TestCluster;
+import io.omnipaxos.cache.Shop.Prices;
+import io.omnipaxos.node.OmniPaxosNode;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
+
+@Tag("full")
+@OmniPaxosTest(classes = Shop.class, properties = "omnipaxos.limits.max-entry-size=8KB")
+class ClusterCacheTests {
+
+	private static final Executor THREADS = (task) -> new Thread(task).start();
+
+	/** A random key could share its slot with another. */
+	private String key;
+
+	private final TransactionTemplate transactions = Shop.transactions();
+
+	private final TestCluster cluster;
+
+	ClusterCacheTests(TestCluster cluster) {
+		this.cluster = cluster;
+	}
+
+	@BeforeEach
+	void cacheTheOldValueEverywhere(TestInfo test) {
+		this.key = test.getDisplayName();
+		for (long node : this.cluster.running()) {
+			this.cluster.bean(node, Evictions.class).setPatience(Shop.PATIENCE);
+			withLease(() -> {
+				get(node, "old");
+				assertThat(cached(node, this.key)).isEqualTo("old");
+			});
+		}
+	}
+
+	@Test
+	void evictionHoldsOnAllInstancesAndSparesOtherKeys() {
+		at(2).get("other", () -> "kept");
+		at(1).evict(this.key);
+		assertThat(List.of(get(1, "new"), get(2, "new"), get(3, "new"))).containsOnly("new");
+		withLease(() -> assertThat(cached(2, "other")).isEqualTo("kept"));
+	}
+
+	@Test
+	void clearHoldsOnAllInstances() {
+		at(1).clear();
+		assertThat(List.of(get(1, "new"), get(2, "new"), get(3, "new"))).containsOnly("new");
+	}
+
+	@Test
+	void putIsKeptHereAndEvictsElsewhere() {
+		withLease(() -> {
+			at(1).put(this.key, () -> "put");
+			assertThat(cached(1, this.key)).isEqualTo("put");
+		});
+		assertThat(get(2, "loaded")).isEqualTo("loaded");
+	}
+
+	@Test
+	void putThatAnotherChangeHasOvertakenIsNotKept() {
+		at(1).put(this.key, () -> {
+			at(2).put(this.key, () -> "second");
+			return "first";
+		});
+		assertThat(get(1, "loaded")).isEqualTo("loaded");
+	}
+
+	@Test
+	void loadThatAnEvictionHasOvertakenIsNotServed() {
+		at(1).evict(this.key);
+		at(1).get(this.key, () -> {
+			at(2).evict(this.key);
+			return "old";
+		});
+		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void methodWithTwoCachesFillsBothWithoutEvictingElsewhere() {
+		withLease(() -> {
+			List.of("offers", "prices").forEach((name) -> manager(1).getCache(name).evict(this.key));
+			get(2, "of the second");
+			at(1).getFromTwo(this.key, () -> "loaded");
+			assertThat(manager(1).getCache("offers").get(this.key, String.class)).isEqualTo("loaded");
+			assertThat(List.of(cached(1, this.key), cached(2, this.key))).containsExactly("loaded", "of the second");
+		});
+	}
+
+	@Test
+	void futureThatAnEvictionHasOvertakenIsNotServed() {
+		at(1).evict(this.key);
+		CompletableFuture<String> slow = new CompletableFuture<>();
+		CompletableFuture<String> first = at(1).getLater(this.key, slow);
+		at(2).evict(this.key);
+		slow.complete("old");
+		assertThat(first.join()).isEqualTo("old");
+		withLease(() -> {
+			assertThat(at(1).getLater(this.key, CompletableFuture.completedFuture("new")).join()).isEqualTo("new");
+			assertThat(at(1).getLater(this.key, new CompletableFuture<>())).isCompletedWithValue("new");
+		});
+	}
+
+	@Test
+	void callersShareALoadUntilAnEvictionOvertakesIt() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			CompletableFuture<String> slow = new CompletableFuture<>();
+			CompletableFuture<String> first = at(1).getLaterOnce(this.key, slow);
+			CompletableFuture<String> second = at(1).getLaterOnce(this.key, new CompletableFuture<>());
+			at(2).evict(this.key);
+			assertThat(at(1).<String>getOnce(this.key, () -> "new")).isEqualTo("new");
+			slow.complete("old");
+			assertThat(first).isCompletedWithValue("old");
+			assertThat(second).isCompletedWithValue("old");
+			assertThat(cached(1, this.key)).isEqualTo("new");
+		});
+	}
+
+	@Test
+	void failedLoadIsThrownAndRepeatedAndNullIsCached() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			assertThatIllegalArgumentException().isThrownBy(() -> at(1).getOnce(this.key, () -> Integer.valueOf("x")));
+			assertThat(at(1).<String>getOnce(this.key, () -> null)).isNull();
+			assertThat(cached(1, this.key)).isNull();
+		});
+	}
+
+	@Test
+	void transactionSeesItsChangeAndOthersSeeItAfterTheCommit() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			at(1).evict(this.key);
+			assertThat(get(1, "uncommitted")).isEqualTo("uncommitted");
+			assertThat(CompletableFuture.supplyAsync(() -> get(1, "old"), THREADS).join()).isEqualTo("old");
+			assertThat(get(1, "uncommitted")).isEqualTo("uncommitted");
+		});
+		assertThat(List.of(get(1, "new"), get(2, "new"))).containsOnly("new");
+	}
+
+	@Test
+	void evictionsOfATransactionMayExceedOneEntry() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			at(1).evict(this.key);
+			IntStream.range(0, 3000).forEach(at(1)::evict);
+		});
+		assertThat(List.of(get(1, "new"), get(2, "new"), get(3, "new"))).containsOnly("new");
+	}
+
+	@Test
+	void putIsKeptAfterACommitAndNotAfterARollback() {
+		withLease(() -> {
+			this.transactions.executeWithoutResult((transaction) -> at(1).put(this.key, () -> "committed"));
+			assertThat(cached(1, this.key)).isEqualTo("committed");
+		});
+		this.transactions.executeWithoutResult((transaction) -> {
+			at(1).put(this.key, () -> "rolled back");
+			transaction.setRollbackOnly();
+		});
+		assertThat(get(1, "loaded")).isEqualTo("loaded");
+	}
+
+	@Test
+	void putIsNotKeptIfItsTransactionThenClearsTheCache() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			at(1).put(this.key, () -> "put");
+			at(1).clear();
+		});
+		assertThat(get(1, "loaded")).isEqualTo("loaded");
+	}
+
+	@Test
+	void instanceThatIsCutOffServesNoOldValue() {
+		this.cluster.isolate(3);
+		at(1).evict(this.key);
+		assertThat(List.of(get(3, "new"), get(3, "newer"))).containsExactly("new", "newer");
+	}
+
+	@Test
+	void evictionThatHasFailedIsRepeated() {
+		OmniPaxosNode node = this.cluster.bean(1, OmniPaxosNode.class);
+		node.refuseWrites("a test");
+		try {
+			assertThatIllegalStateException().isThrownBy(() -> at(1).evict(this.key))
+				.withMessageContaining("stays pending");
+		}
+		finally {
+			node.refuseWrites(null);
+		}
+		await().until(() -> get(2, "new").equals("new"));
+	}
+
+	@Test
+	void annotationThatNamesTheManagerCachesNothing() {
+		at(1).evict(this.key);
+		at(1).getFromNamedManager(this.key, () -> "old");
+		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void memoryOfValuesThatOthersHaveEvictedIsFreed() {
+		at(1).evict(this.key);
+		withLease(() -> {
+			manager(2).removeEvicted();
+			assertThat(((CaffeineCache) manager(2).getCache("prices")).getNativeCache().asMap())
+				.doesNotContainKey(this.key);
+		});
+	}
+
+	/** Repeats what needs a lease, which ends whenever the machine stalls. */
+	private static void withLease(ThrowingRunnable steps) {
+		await().pollDelay(Duration.ZERO).pollInSameThread().untilAsserted(steps);
+	}
+
+	private String cached(long node, Object key) {
+		return at(node).get(key, () -> fail("not cached"));
+	}
+
+	private String get(long node, String inDatabase) {
+		return at(node).get(this.key, () -> inDatabase);
+	}
+
+	private Prices at(long node) {
+		return this.cluster.bean(node, Prices.class);
+	}
+
+	private ClusterCacheManager manager(long node) {
+		return this.cluster.bean(node, ClusterCacheManager.class);
+	}
+
+}

@@ -1,0 +1,99 @@
+package io.omnipaxos.messaging;
+
+import java.util.List;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.omnipaxos.messaging.Messages.JsonEvent;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.state.StateType;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
+import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
+import org.springframework.messaging.support.AbstractSubscribableChannel;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that passes the messages of the
+ * simple STOMP broker, and each {@link ClusterEvent}, to the other instances. An
+ * application with a broker relay keeps that.
+ *
+ * @since 0.1.0
+ */
+@AutoConfiguration
+public final class OmniPaxosMessagingAutoConfiguration {
+
+	private static final String ENABLED = "omnipaxos.messaging.enabled";
+
+	@Bean
+	StateType<Messages> omniPaxosMessagesStateType() {
+		return Messages.type();
+	}
+
+	@Bean
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	Broadcast omniPaxosBroadcast(Replicated<Messages> messages) {
+		return new Broadcast(messages, System::currentTimeMillis);
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	EventBridge omniPaxosEventBridge(Broadcast broadcast, ApplicationContext context) {
+		EventBridge bridge = new EventBridge(broadcast, context,
+				AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
+		broadcast.receive(JsonEvent.class, bridge::deliver);
+		return bridge;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(SimpMessagingTemplate.class)
+	@ConditionalOnBean(name = "brokerChannel")
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	static class SimpleBroker {
+
+		@Bean
+		@Lazy(false)
+		SmartInitializingSingleton omniPaxosStompBridge(Broadcast broadcast,
+				@Qualifier("brokerChannel") AbstractSubscribableChannel brokerChannel,
+				@Qualifier("clientInboundChannel") AbstractSubscribableChannel clientChannel,
+				@Qualifier("brokerMessagingTemplate") SimpMessagingTemplate template,
+				@Qualifier("userDestinationMessageHandler") UserDestinationMessageHandler users,
+				@Qualifier("simpleBrokerMessageHandler") @Nullable AbstractBrokerMessageHandler simple,
+				@Qualifier("stompBrokerRelayMessageHandler") @Nullable AbstractBrokerMessageHandler relay) {
+			return () -> {
+				if (simple instanceof SimpleBrokerMessageHandler broker && relay == null) {
+					new StompBridge(broadcast, brokerChannel, broker, users, template.getUserDestinationPrefix())
+						.connect(clientChannel);
+				}
+			};
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterBinder.class)
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	static class Meters {
+
+		@Bean
+		MessagingMetrics omniPaxosMessagingMetrics(Broadcast broadcast) {
+			return new MessagingMetrics(broadcast);
+		}
+
+	}
+
+}

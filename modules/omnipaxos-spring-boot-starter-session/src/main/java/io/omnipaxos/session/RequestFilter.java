@@ -1,0 +1,89 @@
+package io.omnipaxos.session;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Runs before the filter of Spring Session. It answers 503 if sessions are not available,
+ * and remembers what a request has found: Spring Session asks again after each save,
+ * which would cost another exchange between nodes.
+ */
+final class RequestFilter extends OncePerRequestFilter {
+
+	private static final ThreadLocal<Known> KNOWN = new ThreadLocal<>();
+
+	/** Returns the sessions that the current request knows. Empty outside of requests. */
+	static Map<String, Optional<ClusterSession>> found() {
+		return known().sessions();
+	}
+
+	/** Returns whether the current request has waited for the cluster in vain. */
+	static AtomicBoolean timedOut() {
+		return known().timedOut();
+	}
+
+	private static Known known() {
+		return Objects.requireNonNullElseGet(KNOWN.get(), Known::new);
+	}
+
+	@Override
+	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+			throws ServletException, IOException {
+		KNOWN.set(new Known());
+		try {
+			chain.doFilter(request, response);
+		}
+		catch (ServletException | RuntimeException ex) {
+			if (response.isCommitted() || !isUnavailable(ex)) {
+				throw ex;
+			}
+			this.logger.debug("A request needs a session, and gets a 503", ex);
+			// An error page might need the session, too.
+			response.reset();
+			response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+			response.setHeader("Retry-After", "2");
+			response.setContentType("text/plain");
+			response.getWriter().write("Sessions are not available. Try again shortly.\n");
+		}
+		finally {
+			KNOWN.remove();
+		}
+	}
+
+	private static boolean isUnavailable(Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.limit(20)
+			.anyMatch(SessionsUnavailableException.class::isInstance);
+	}
+
+	@Override
+	protected boolean shouldNotFilterAsyncDispatch() {
+		return false;
+	}
+
+	@Override
+	protected boolean shouldNotFilterErrorDispatch() {
+		return false;
+	}
+
+	private record Known(Map<String, Optional<ClusterSession>> sessions, AtomicBoolean timedOut) {
+
+		Known() {
+			this(new HashMap<>(), new AtomicBoolean());
+		}
+
+	}
+
+}

@@ -1,0 +1,136 @@
+package io.omnipaxos.spring;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.omnipaxos.node.lock.ClusterLock;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.spring.internal.AnnotatedMethod;
+import io.omnipaxos.spring.internal.BeanClasses;
+import io.omnipaxos.spring.internal.LeaderRole;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * The roles of an application's {@link OnLeader @OnLeader} methods. They are requested
+ * while the application runs, also for beans that are created later.
+ */
+final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ObjectProvider<ClusterLocks> locks;
+
+	private final ApplicationEventPublisher publisher;
+
+	private final Set<String> names = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, LeaderRole> roles = new ConcurrentHashMap<>();
+
+	private volatile boolean running;
+
+	LeaderRoles(ConfigurableListableBeanFactory beans, ObjectProvider<ClusterLocks> locks,
+			ApplicationEventPublisher publisher) {
+		this.beans = beans;
+		this.locks = locks;
+		this.publisher = publisher;
+	}
+
+	/**
+	 * Runs before the node starts, which only has locks if they are requested by then.
+	 * @throws IllegalStateException if a method can't be intercepted, because its bean
+	 * was created by a parent context
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent && BeanFactoryUtils
+			.beanNamesForTypeIncludingAncestors(parent, OnLeaderPostProcessor.class).length == 0) {
+			AnnotatedMethod.in(parent, OnLeader.class).stream().findFirst().ifPresent((found) -> {
+				throw OnLeaderMethod.refusal(found.method(),
+						"is in a parent context, where it would run on every node. Define its bean in the context that"
+								+ " has the locks");
+			});
+		}
+		BeanClasses.of(this.beans)
+			.values()
+			.forEach((type) -> OnLeaderMethod.in(type).forEach((method) -> this.names.add(method.role())));
+		if (!this.names.isEmpty()) {
+			this.locks.getObject();
+		}
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		this.names.forEach(this::role);
+	}
+
+	private LeaderRole role(String name) {
+		return this.roles.computeIfAbsent(name, (unknown) -> new LeaderRole(name, this.locks.getObject(),
+				new Publisher(name, this.publisher, this.beans)));
+	}
+
+	/** Runs an action if this node has a role, and otherwise returns another result. */
+	@Nullable Object run(OnLeaderMethod method, LeaderRole.Work work) throws Throwable {
+		LeaderRole role = this.running ? role(method.role()) : this.roles.get(method.role());
+		return (role != null) ? role.run(method.interrupt(), method.notRun(), work) : method.notRun();
+	}
+
+	@Override
+	public void stop(Runnable callback) {
+		this.running = false;
+		LeaderRole.stopAll(this.roles.values()).thenRun(this.roles::clear).thenRun(callback);
+	}
+
+	@Override
+	public void stop() {
+		stop(() -> {
+		});
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	/** Starts before the application's own beans, whose calls would fail otherwise. */
+	@Override
+	public int getPhase() {
+		return DEFAULT_PHASE - 1;
+	}
+
+	/** Notifies the listeners of the application. */
+	private record Publisher(String role, ApplicationEventPublisher events,
+			ListableBeanFactory beans) implements LeaderRole.Listener {
+
+		@Override
+		public void granted(ClusterLock lock) {
+			this.events.publishEvent(new LeadershipGrantedEvent(this.role, lock.token()));
+		}
+
+		@Override
+		public void revoked(ClusterLock lock) {
+			this.events.publishEvent(new LeadershipRevokedEvent(this.role, lock.token()));
+		}
+
+		/** The role's methods may use any of the states. */
+		@Override
+		public boolean isAble() {
+			return this.beans.getBeansOfType(Replicated.class, false, false)
+				.values()
+				.stream()
+				.allMatch((state) -> state.status().condition().isUsable());
+		}
+
+	}
+
+}

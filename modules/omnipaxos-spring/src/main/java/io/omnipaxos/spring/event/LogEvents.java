@@ -1,0 +1,151 @@
+package io.omnipaxos.spring.event;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.node.LogListener;
+import io.omnipaxos.node.LogPlace;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.state.Event;
+import io.omnipaxos.node.state.StateCopy;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the entries of a log to a projection. It is called for each entry, and reads all
+ * entries that the projection has not processed, so the batches grow with the lag.
+ *
+ * @param <T> type of the entries
+ */
+final class LogEvents<T> implements LogListener<T>, Source {
+
+	private static final int MAX_BATCH = 10_000;
+
+	private static final long MAX_BYTES = 4 << 20;
+
+	private final ReplicatedLog<T> log;
+
+	private final Projector projector;
+
+	/** Index of the next entry, or -1 before it is known. */
+	private long next = -1;
+
+	LogEvents(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
+			@Nullable EmptyStartGuard guard) {
+		this.log = log;
+		this.projector = new Projector(settings, methods, positions, this, guard);
+	}
+
+	@Override
+	public void onEntry(LogEntry<T> entry) {
+		long end = endOf(entry);
+		this.next = this.projector.from(this.next);
+		while (this.next < end) {
+			long compacted = this.log.indexes().compacted();
+			if (this.next >= compacted) {
+				take(read(this.next));
+			}
+			else {
+				this.next = this.log.place(this.next).complete() ? compacted : this.projector.missed(compacted);
+			}
+			this.next = this.projector.from(this.next);
+		}
+	}
+
+	private static long endOf(LogEntry<?> entry) {
+		if (entry instanceof LogEntry.Snapshotted<?> snapshotted) {
+			return snapshotted.index();
+		}
+		if (entry instanceof LogEntry.Trimmed<?> trimmed) {
+			return trimmed.index();
+		}
+		return ((entry instanceof LogEntry.Decided<?> decided) ? decided.index()
+				: ((LogEntry.StopSign<?>) entry).index()) + 1;
+	}
+
+	private void take(List<LogEntry<T>> entries) {
+		if (isCompacted(entries.get(0))) {
+			// The entry was decided just after the check.
+			return;
+		}
+		List<Event<T>> events = eventsOf(entries);
+		long end = endOf(entries.get(entries.size() - 1));
+		if (!events.isEmpty()) {
+			this.projector.take(events, end);
+		}
+		this.next = end;
+	}
+
+	private static boolean isCompacted(LogEntry<?> entry) {
+		return entry instanceof LogEntry.Snapshotted<?> || entry instanceof LogEntry.Trimmed<?>;
+	}
+
+	/**
+	 * Their keys are unique across all logs, if this node knows the identity of its log.
+	 */
+	private List<Event<T>> eventsOf(List<LogEntry<T>> entries) {
+		String identity = this.log.place(0).log();
+		List<Event<T>> events = new ArrayList<>();
+		for (LogEntry<T> entry : entries) {
+			if (entry instanceof LogEntry.Decided<T> decided) {
+				Event<T> event = new Event<>(decided.index(), 0, decided.value());
+				events.add(identity.isEmpty() ? event
+						: new Event<>(event.index(), 0, event.value(), event.key() + "-" + identity));
+			}
+		}
+		return events;
+	}
+
+	/** Stops before an entry that can't be read. */
+	private List<LogEntry<T>> read(long from) {
+		try {
+			return read(from, Math.min(this.log.indexes().decided(), from + MAX_BATCH));
+		}
+		catch (IllegalArgumentException ex) {
+			return read(from, from + 1);
+		}
+	}
+
+	private List<LogEntry<T>> read(long from, long to) {
+		return this.log.read(from, to, MAX_BYTES).orElseThrow();
+	}
+
+	@Override
+	public ReplicatedLog<?> log() {
+		return this.log;
+	}
+
+	@Override
+	public LogPlace place(long index) {
+		Source.answer(this.log.awaitDecided(index));
+		return this.log.place(index);
+	}
+
+	/** The position of an entry does not distinguish it from one in another history. */
+	@Override
+	public String entryAfter(List<? extends Event<?>> events, long end) {
+		return this.log.place(events.get(events.size() - 1).index() + 1).entry();
+	}
+
+	@Override
+	public boolean isComplete() {
+		return this.log.place(0).complete();
+	}
+
+	/** A log that is still short has no snapshot. */
+	@Override
+	public @Nullable StateCopy<?> copy() {
+		List<LogEntry<T>> entries = read(0);
+		if (entries.get(0) instanceof LogEntry.Snapshotted<T> snapshotted) {
+			return new StateCopy<>(snapshotted.index(), snapshotted.snapshot());
+		}
+		if (entries.get(0) instanceof LogEntry.Trimmed<T>) {
+			return null;
+		}
+		List<T> values = eventsOf(entries).stream().map(Event::value).toList();
+		long end = endOf(entries.get(entries.size() - 1));
+		return this.log.fold(values).<StateCopy<?>>map((snapshot) -> new StateCopy<>(end, snapshot)).orElse(null);
+	}
+
+}

@@ -1,0 +1,116 @@
+package io.omnipaxos.spring.event;
+
+import io.omnipaxos.node.LogPlace;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of a projection, as stored in its row. Immutable.
+ *
+ * @param key name of the row
+ * @param next index of the next event, {@link #STARTING_OVER}, or {@code null} if there
+ * is no row
+ * @param history distinguishes the position from one in another log. Contains the same
+ * index, because earlier releases only change that one; the identity of the log; the last
+ * entry or event before; and the owner. {@code null} if an earlier release has written
+ * the row
+ */
+record Position(String key, @Nullable Long next, @Nullable String history) {
+
+	/** The tables are being filled, or were when a node stopped. */
+	static final long STARTING_OVER = -1;
+
+	private static final String UNKNOWN = "-";
+
+	private static final int PARTS = 4;
+
+	/** Returns the position of a projection that has not started. */
+	static Position none(String key) {
+		return new Position(key, null, null);
+	}
+
+	/** Returns the next position, in the same row. */
+	Position movedTo(long index, String log, String entry, String owner) {
+		return new Position(this.key, index, "%s %s %s %s".formatted(index, known(log), known(entry), owner));
+	}
+
+	private static String known(String text) {
+		return text.isEmpty() ? UNKNOWN : text;
+	}
+
+	/** Returns the index to continue at. */
+	long index() {
+		return (this.next != null) ? Math.max(this.next, 0) : 0;
+	}
+
+	boolean isNew() {
+		return this.next == null;
+	}
+
+	/** Returns whether an operator has written the row to get all kept events. */
+	boolean isReset() {
+		return this.next != null && this.next == 0 && this.history == null;
+	}
+
+	boolean isStartingOver() {
+		return this.next != null && this.next < 0;
+	}
+
+	/** Returns the last entry or event before, or an empty text. */
+	String entry() {
+		return part(2);
+	}
+
+	/** Returns the identity of its log, or an empty text. */
+	String log() {
+		return part(1);
+	}
+
+	/** Returns its owner, or an empty text. */
+	String owner() {
+		return part(3);
+	}
+
+	private String part(int number) {
+		String[] parts = (this.history != null) ? this.history.split(" ", PARTS) : new String[0];
+		boolean present = parts.length == PARTS && parts[0].equals(String.valueOf(this.next));
+		return (present && !parts[number].equals(UNKNOWN)) ? parts[number] : "";
+	}
+
+	/** Returns the index that follows the last entry or event before. */
+	long afterEntry() {
+		String digits = entry().replaceFirst("-.*", "");
+		return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) + 1 : index();
+	}
+
+	/**
+	 * Returns whether the position is certainly one of a log. A position before the first
+	 * entry could be in any log.
+	 * @param found the place after the last entry, as the log has it
+	 */
+	boolean isProvenBy(LogPlace found) {
+		return entry().matches("[0-9].*") && isAfterEntryOf(found);
+	}
+
+	private boolean isAfterEntryOf(LogPlace found) {
+		return ofCommand(entry()).equals(ofCommand(found.entry()));
+	}
+
+	/** Returns whether the position is certainly not in a log. */
+	boolean isRefutedBy(LogPlace found) {
+		return isOfOtherLog(found.log()) || (!entry().isEmpty() && !found.entry().isEmpty() && !isAfterEntryOf(found));
+	}
+
+	/** Returns whether the position is certainly in a different log. */
+	boolean isOfOtherLog(String log) {
+		return !log().isEmpty() && !log.isEmpty() && !log().equals(log);
+	}
+
+	/**
+	 * The events of a command are processed together. Another release of the application
+	 * may expect a different one of them as the last.
+	 */
+	private static String ofCommand(String entry) {
+		return entry.replaceFirst("-[0-9]+(-|$)", "$1");
+	}
+
+}

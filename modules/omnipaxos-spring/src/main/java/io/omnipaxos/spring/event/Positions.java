@@ -1,0 +1,259 @@
+package io.omnipaxos.spring.event;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.state.Event;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * The position of a projection, in a table in the same database as its own tables. It is
+ * only changed in the transaction of the work that belongs to it, and only if it is still
+ * what this node has read.
+ */
+final class Positions {
+
+	private static final String UNREADABLE = "The position can't be read";
+
+	private final TransactionTemplate transactions;
+
+	private final DataSource dataSource;
+
+	private final JdbcTemplate jdbc;
+
+	private final PositionTable table;
+
+	private volatile boolean found;
+
+	private Positions(PlatformTransactionManager manager, String name, @Nullable String place) {
+		this.transactions = new TransactionTemplate(manager);
+		this.dataSource = dataSourceOf(manager);
+		this.jdbc = new JdbcTemplate(this.dataSource);
+		this.table = new PositionTable(this.jdbc, this.transactions, name, place);
+	}
+
+	/**
+	 * Returns the position of a projection, in the database of a transaction manager.
+	 * @param place where the logs of this node are, if that is to be recorded
+	 * @throws IllegalStateException if there is no such manager
+	 */
+	static Positions of(BeanFactory beans, Projection settings, @Nullable String place) {
+		String manager = settings.transactionManager();
+		try {
+			return new Positions(manager.isEmpty() ? beans.getBean(PlatformTransactionManager.class)
+					: beans.getBean(manager, PlatformTransactionManager.class), settings.name(), place);
+		}
+		catch (NoSuchBeanDefinitionException ex) {
+			// Spring Boot would only report the cause.
+			throw new IllegalStateException(
+					"A projection needs a data source with a transaction manager. If there are several, set its"
+							+ " 'transactionManager': " + ex.getMessage());
+		}
+	}
+
+	/**
+	 * Each of Spring's transaction managers with connections provides its data source.
+	 */
+	private static DataSource dataSourceOf(PlatformTransactionManager manager) {
+		DataSource found = findDataSource(manager);
+		if (found == null) {
+			throw new IllegalStateException(
+					("%s does not provide its data source: a projection needs a transaction manager of JDBC, JPA"
+							+ " or Hibernate")
+						.formatted(manager.getClass().getName()));
+		}
+		return found;
+	}
+
+	static @Nullable DataSource findDataSource(Object holder) {
+		BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(holder);
+		return (properties.isReadableProperty("dataSource")
+				&& properties.getPropertyValue("dataSource") instanceof DataSource dataSource) ? dataSource : null;
+	}
+
+	PlatformTransactionManager manager() {
+		return Objects.requireNonNull(this.transactions.getTransactionManager());
+	}
+
+	/**
+	 * Returns the data source of the positions, which must also have the projection's
+	 * tables.
+	 */
+	DataSource dataSource() {
+		return this.dataSource;
+	}
+
+	/** Returns the position that is stored at the moment. */
+	Position read(String owner) {
+		Position position = run(UNREADABLE, () -> this.table.read(owner));
+		this.found = !position.isNew();
+		return position;
+	}
+
+	/** Returns the positions that projections of this name have, in all applications. */
+	List<Position> namesakes() {
+		return run(UNREADABLE, this.table::namesakes);
+	}
+
+	/** Returns whether the last read has found a position. */
+	boolean wasFound() {
+		return this.found;
+	}
+
+	/** Returns where the log of a position is, or an empty text if that is not known. */
+	String placeOf(Position position) {
+		return run(UNREADABLE, () -> this.table.placeOf(position));
+	}
+
+	/** Deletes a position, and returns whether it was unchanged. */
+	boolean delete(Position position) {
+		return run("The position can't be deleted", () -> execute(() -> this.table.delete(position)));
+	}
+
+	private static <R> R run(String failure, Supplier<R> statement) {
+		try {
+			return statement.get();
+		}
+		catch (DataAccessException | TransactionException ex) {
+			throw new PositionUnavailableException(failure, ex);
+		}
+	}
+
+	/**
+	 * Returns a separate position for the projection, because another one uses its row.
+	 */
+	Position own(String owner) {
+		return this.table.own(owner);
+	}
+
+	/**
+	 * Moves the position, and does the work that belongs to it, in one transaction.
+	 * @return whether the position was unchanged; otherwise, nothing was done
+	 */
+	boolean move(Position from, Position to, Runnable work) {
+		return inTransaction(() -> {
+			boolean moved = write(from, to);
+			if (moved) {
+				work.run();
+			}
+			return moved;
+		});
+	}
+
+	/**
+	 * Fills the tables. Emptying them may commit the transaction, as TRUNCATE does in
+	 * many databases. So the row is marked first, and gets its new position only when
+	 * everything is done.
+	 * @param log log of the projection
+	 * @return whether the position was unchanged; otherwise, the work is rolled back
+	 */
+	boolean startOver(Position from, Position to, ReplicatedLog<?> log, Runnable work) {
+		Position starting = this.table.startingOver(to);
+		if (!move(from, starting, () -> {
+		})) {
+			return false;
+		}
+		Position locked = this.table.startingOver(to);
+		Supplier<Boolean> fill = () -> inTransaction(() -> {
+			if (!write(starting, locked)) {
+				return false;
+			}
+			work.run();
+			return write(locked, to);
+		});
+		boolean shared = log.status().configuration().nodes().size() > 1;
+		return (shared && this.table.commitsAtTruncate()) ? alone(from.key(), fill) : fill.get();
+	}
+
+	/**
+	 * Such a commit releases the lock of the row. This second lock is only released with
+	 * its connection: its row is never visible to others, and they wait to write it.
+	 */
+	private boolean alone(String key, Supplier<Boolean> fill) {
+		try (Connection lock = this.dataSource.getConnection()) {
+			lock.setAutoCommit(false);
+			try {
+				this.table.lock(lock, key);
+				return fill.get();
+			}
+			finally {
+				lock.rollback();
+				lock.setAutoCommit(true);
+			}
+		}
+		catch (SQLException ex) {
+			throw new PositionUnavailableException(
+					"Another node is filling the tables, or there is no second connection", ex);
+		}
+	}
+
+	private boolean inTransaction(Supplier<Boolean> work) {
+		try {
+			return execute(work);
+		}
+		// It would end the subscription, and there would be no further attempt.
+		catch (Error ex) {
+			throw new IllegalStateException(ex.toString(), ex);
+		}
+	}
+
+	private boolean execute(Supplier<Boolean> work) {
+		return Boolean.TRUE.equals(this.transactions.execute((status) -> {
+			if (!TransactionSynchronizationManager.hasResource(this.dataSource)) {
+				throw new IllegalStateException(
+						("%s does not manage the transactions of the data source. Set the 'transactionManager'"
+								+ " of the projection")
+							.formatted(this.transactions.getTransactionManager()));
+			}
+			boolean done = work.get();
+			if (!done) {
+				status.setRollbackOnly();
+			}
+			return done;
+		}));
+	}
+
+	/** Waits while another node is doing the same. */
+	private boolean write(Position from, Position to) {
+		try {
+			return this.table.write(from, to);
+		}
+		catch (DuplicateKeyException ex) {
+			return false;
+		}
+		catch (DataAccessException ex) {
+			throw new PositionUnavailableException("The position can't be written", ex);
+		}
+	}
+
+	/**
+	 * Records a skipped event, in the current transaction. A projection that has started
+	 * over may have skipped it before.
+	 */
+	void skip(String key, Event<?> event, String content, String reason) {
+		this.jdbc.update("DELETE FROM omnipaxos_skipped_event WHERE name = ? AND event = ?", key, event.key());
+		this.jdbc.update("INSERT INTO omnipaxos_skipped_event (name, event, content, reason, skipped_at)"
+				+ " VALUES (?, ?, ?, ?, ?)", key, event.key(), content, reason, Timestamp.from(Instant.now()));
+	}
+
+}

@@ -1,0 +1,174 @@
+package io.omnipaxos.spring.event;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.spring.internal.AnnotatedMethod;
+import io.omnipaxos.spring.internal.BeanClasses;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Follows the states and logs of an application for its {@link Projection projections}:
+ * from the start of the application until it stops. Each is a subscription of its log
+ * with the name of the projection: {@link ReplicatedLog#subscriptions()} shows its
+ * progress, and {@link ReplicatedLog#pause} pauses it.
+ *
+ * @since 0.1.0
+ */
+public final class Projections implements SmartLifecycle {
+
+	/** After Spring Boot's web server, whose last requests may publish events. */
+	private static final int PHASE = DEFAULT_PHASE - 4096;
+
+	private static final int MAX_NAME = 100;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final EventSources sources;
+
+	private final List<Subscription> subscriptions = new ArrayList<>();
+
+	private @Nullable EmptyStartGuard guard;
+
+	private volatile boolean running;
+
+	/**
+	 * Creates the subscriptions for the projections of an application.
+	 * @param beans beans with the projections, states, logs and transaction managers
+	 */
+	public Projections(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+		this.sources = new EventSources(beans);
+	}
+
+	/**
+	 * Starts to follow, also before the node is started.
+	 * @throws IllegalStateException if a projection is invalid, with the reason
+	 */
+	@Override
+	public void start() {
+		refuseOthers();
+		EmptyStartGuard guard = this.beans.getBeanProvider(EmptyStartGuard.class).getIfAvailable();
+		this.guard = guard;
+		List<PositionCheck> checks = new ArrayList<>();
+		Set<String> names = new HashSet<>();
+		for (Map.Entry<String, Class<?>> found : BeanClasses.of(this.beans).entrySet()) {
+			String bean = found.getKey();
+			Projection settings = AnnotatedElementUtils.findMergedAnnotation(found.getValue(), Projection.class);
+			if (settings == null) {
+				continue;
+			}
+			checkSettings(bean, settings, names);
+			Positions positions = Positions.of(this.beans, settings,
+					(guard != null) ? guard.origin().place().get() : null);
+			TransactionCheck transactions = new TransactionCheck(this.beans, settings, positions);
+			EventMethods methods = new EventMethods(found, this.beans.getBean(bean), transactions::checkMethod);
+			transactions.checkDataSources(bean, this.beans.getBean(bean));
+			Source source = follow(settings, methods, positions);
+			if (guard != null) {
+				checks.add(new PositionCheck(settings.name(), positions, source, guard, methods.canStartOver()));
+			}
+		}
+		if (guard != null) {
+			guard.start(checks);
+		}
+		this.running = true;
+	}
+
+	private void checkSettings(String bean, Projection settings, Set<String> names) {
+		if (settings.name().isEmpty() || settings.name().length() > MAX_NAME || !names.add(settings.name())) {
+			throw new IllegalStateException(
+					"The projection %s needs a unique name of 1 to %s characters".formatted(bean, MAX_NAME));
+		}
+		if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader())) {
+			throw new IllegalStateException("The projection %s needs spring-jdbc on the class path".formatted(bean));
+		}
+		if (settings.skip() && settings.attempts() < 1) {
+			throw new IllegalStateException(
+					"The projection %s skips events, but has no number of 'attempts'".formatted(bean));
+		}
+	}
+
+	/** Otherwise, their methods would silently never be called. */
+	private void refuseOthers() {
+		Stream.of(OnEvents.class, StartOver.class)
+			.flatMap((annotation) -> AnnotatedMethod.in(this.beans, annotation).stream())
+			.filter((found) -> !AnnotatedElementUtils.hasAnnotation(found.type(), Projection.class))
+			.findFirst()
+			.ifPresent((found) -> {
+				throw new IllegalStateException(
+						("%s of the bean '%s' would never be called. Annotate its class with @Projection(name ="
+								+ " \"...\")")
+							.formatted(found.method(), found.bean()));
+			});
+	}
+
+	private Source follow(Projection settings, EventMethods methods, Positions positions) {
+		// It counts its attempts itself.
+		FollowOptions options = FollowOptions.DEFAULT.named(settings.name()).retrying();
+		List<Class<?>> types = methods.types();
+		Set<String> sources = types.stream()
+			.flatMap((type) -> this.sources.of(type).stream())
+			.collect(Collectors.toCollection(LinkedHashSet::new));
+		if (sources.size() != 1 || types.stream().anyMatch((type) -> this.sources.of(type).isEmpty())) {
+			throw new IllegalStateException(
+					"The projection %s processes %s. They must belong to one state or one log, but belong to %s"
+						.formatted(settings.name(), types, sources.isEmpty() ? "none" : sources));
+		}
+		String name = sources.iterator().next();
+		Object source = this.beans.getBean(name);
+		if (source instanceof Replicated<?> state) {
+			this.sources.classOf(name).ifPresent(methods::checkStartOver);
+			StateEvents events = new StateEvents(state, settings, methods, positions, this.guard);
+			this.subscriptions.add(state.followEvents(Set.copyOf(types), -1, events, options));
+			return events;
+		}
+		ReplicatedLog<?> log = (ReplicatedLog<?>) source;
+		this.sources.snapshotsOf(log).ifPresent(methods::checkStartOver);
+		return follow(log, settings, methods, positions, options.keepingEntries());
+	}
+
+	private <T> Source follow(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
+			FollowOptions options) {
+		LogEvents<T> entries = new LogEvents<>(log, settings, methods, positions, this.guard);
+		this.subscriptions.add(log.follow(0, entries, options));
+		return entries;
+	}
+
+	@Override
+	public void stop() {
+		if (this.guard != null) {
+			this.guard.stop();
+		}
+		this.subscriptions.forEach(Subscription::close);
+		this.subscriptions.clear();
+		this.running = false;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public int getPhase() {
+		return PHASE;
+	}
+
+}

@@ -1,0 +1,321 @@
+package io.omnipaxos.spring.event;
+
+import java.util.List;
+
+import io.omnipaxos.node.AttemptsExhaustedException;
+import io.omnipaxos.node.LogPlace;
+import io.omnipaxos.node.state.Event;
+import io.omnipaxos.node.state.StateCopy;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Passes events to a projection, and moves its position in the same transaction. If the
+ * position is not the one that this object has written last, it is read again. The
+ * projection then continues from there, or starts over if the position is not in this
+ * log. For the thread of the subscription, which calls again after an exception.
+ */
+final class Projector {
+
+	private static final Logger logger = LoggerFactory.getLogger(Projector.class);
+
+	private static final String MISSED = "the next events are no longer kept";
+
+	private final Projection settings;
+
+	private final EventMethods methods;
+
+	private final Positions positions;
+
+	private final Source source;
+
+	private final @Nullable PositionCheck check;
+
+	private final String owner;
+
+	/** Position in the table, or {@code null} while it is not known. */
+	private @Nullable Position position;
+
+	/**
+	 * Whether this object has moved the position, which proves that it was in this log.
+	 */
+	private boolean moved;
+
+	/**
+	 * Up to this index, events are processed one command at a time, because one of them
+	 * fails.
+	 */
+	private long suspectedUntil;
+
+	/** Index of the last command with an event for which a method threw an exception. */
+	private long failedAt = -1;
+
+	private int attempts;
+
+	Projector(Projection settings, EventMethods methods, Positions positions, Source source,
+			@Nullable EmptyStartGuard guard) {
+		this.settings = settings;
+		this.methods = methods;
+		this.positions = positions;
+		this.source = source;
+		this.check = (guard != null)
+				? new PositionCheck(settings.name(), positions, source, guard, methods.canStartOver()) : null;
+		this.owner = source.owner();
+	}
+
+	/**
+	 * Returns where to continue.
+	 * @param next index of the next event, negative at first
+	 */
+	long from(long next) {
+		Position known = this.position;
+		if (known != null) {
+			return Math.max(next, known.index());
+		}
+		known = begin();
+		this.position = known;
+		return known.index();
+	}
+
+	/**
+	 * Events that were not processed are no longer kept.
+	 * @param first first index from which all are kept
+	 * @return index of the next event to process
+	 */
+	long missed(long first) {
+		if (this.position != null && takesAllKept(this.position)) {
+			return first;
+		}
+		this.position = null;
+		return from(first);
+	}
+
+	private boolean takesAllKept(Position found) {
+		return found.isNew() || (found.isReset() && !this.methods.canStartOver());
+	}
+
+	private Position begin() {
+		Position found = this.positions.read(this.owner);
+		if (takesAllKept(found)) {
+			return this.source.isComplete() ? found : startOver(found, null);
+		}
+		if (this.check != null) {
+			this.check.refuseIfForeign(found);
+		}
+		refuseIfShared(found);
+		// This is checked first, because any log could continue at a position before its
+		// first entry.
+		if (isOfOtherApplication(found)) {
+			return takeOwn(found);
+		}
+		String obstacle = obstacleTo(found);
+		return (obstacle == null) ? found : startOver(found, obstacle);
+	}
+
+	/**
+	 * A move may have changed the name of the cluster, and keeps the identity of the log.
+	 */
+	private boolean isOfOtherApplication(Position found) {
+		if (found.owner().isEmpty() || found.owner().equals(this.owner) || isProven(found)) {
+			return false;
+		}
+		return !Continuation.of(this.source).isOfThisLog(found) || obstacleTo(found) != null;
+	}
+
+	private Position takeOwn(Position found) {
+		if (!this.methods.canStartOver()) {
+			Position own = this.positions.own(this.owner);
+			refuseIfRenamed(found, own);
+			return own;
+		}
+		throw new PositionUnavailableException(
+				("The projection %s of %s already has the position with this name, and may use the same tables."
+						+ " Rename this projection, of %s. Or, if it should empty and fill the tables, delete"
+						+ " the row '%s' of omnipaxos_projection")
+					.formatted(this.settings.name(), found.owner(), this.owner, found.key()),
+				null);
+	}
+
+	/** A new position would repeat what was processed under the previous name. */
+	private void refuseIfRenamed(Position found, Position own) {
+		Continuation continuation = Continuation.of(this.source);
+		StringBuilder advice = new StringBuilder();
+		for (Position previous : continuation.previous(this.positions.namesakes())) {
+			String obstacle = obstacleTo(previous);
+			String key = previous.key().equals(found.key()) ? found.key() : own.key();
+			advice.append(" If it was that of %s, %s.".formatted(previous.owner(),
+					continuation.from(previous, obstacle == null || obstacle.equals(MISSED), key)));
+		}
+		if (!advice.isEmpty()) {
+			throw new PositionUnavailableException(
+					("The projection %s of %s may have processed its events already, under another cluster name.%s If"
+							+ " only another application had that name, run: %s")
+						.formatted(this.settings.name(), this.owner, advice, Continuation.asNew(own.key())),
+					null);
+		}
+	}
+
+	/**
+	 * An application with the same names can't be distinguished from this one before its
+	 * log started again. If both run, they would empty the tables in turns.
+	 */
+	private void refuseIfShared(Position found) {
+		if (this.moved && found.owner().equals(this.owner) && found.isOfOtherLog(this.source.log().place(0).log())) {
+			throw new PositionUnavailableException(
+					("Another application has a projection %s of %s, and now uses the position and the tables."
+							+ " Rename the projection there, and restart this application")
+						.formatted(this.settings.name(), this.owner),
+					null);
+		}
+	}
+
+	/** Returns why a projection can't continue at a position, or {@code null}. */
+	private @Nullable String obstacleTo(Position found) {
+		if (found.isStartingOver()) {
+			return "a node stopped while it was filling the tables";
+		}
+		if (this.source.isBeyond(found.index())) {
+			return "the log is shorter: it was restored from a backup, or started again with empty storage";
+		}
+		if (found.isRefutedBy(this.source.placeAfterEntry(found))) {
+			return "the log has another entry there: it was restored from a backup, or started again with empty"
+					+ " storage";
+		}
+		return this.source.place(found.index()).complete() ? null : MISSED;
+	}
+
+	private boolean isProven(Position found) {
+		return !found.isStartingOver() && !this.source.isBeyond(found.index())
+				&& found.isProvenBy(this.source.placeAfterEntry(found));
+	}
+
+	private Position startOver(Position found, @Nullable String obstacle) {
+		StateCopy<?> copy = this.methods.canStartOver() ? this.source.copy() : null;
+		if (copy == null && obstacle == null) {
+			return found;
+		}
+		if (copy == null) {
+			String advice = MISSED.equals(obstacle)
+					? "delete its row '%s' in omnipaxos_projection to continue with the events that are left"
+						.formatted(found.key())
+					: Continuation.of(this.source).from(found, false, found.key());
+			throw new PositionUnavailableException(
+					"The projection %s can't continue from index %s: %s. Add a method with @StartOver, or %s"
+						.formatted(this.settings.name(), found.next(), obstacle, advice),
+					null);
+		}
+		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
+				(obstacle != null) ? obstacle : "it is new");
+		LogPlace place = this.source.place(copy.next());
+		Position wanted = found.movedTo(copy.next(), place.log(), place.entry(), this.owner);
+		try {
+			boolean done = this.positions.startOver(found, wanted, this.source.log(),
+					() -> this.methods.startOver(copy.state()));
+			this.attempts = 0;
+			this.moved |= done;
+			return done ? wanted : begin();
+		}
+		catch (RuntimeException ex) {
+			throw (isLast(ex, Position.STARTING_OVER) && !this.settings.skip()) ? stopped(ex) : ex;
+		}
+	}
+
+	/**
+	 * Processes events, except for those that were processed before.
+	 * @param end index of the next event after these
+	 */
+	void take(List<? extends Event<?>> events, long end) {
+		List<? extends Event<?>> rest = events;
+		while (this.position != null && !rest.isEmpty()) {
+			Position from = this.position;
+			List<? extends Event<?>> wanted = rest.stream().filter((event) -> event.index() >= from.index()).toList();
+			if (wanted.isEmpty()) {
+				return;
+			}
+			int single = sizeOfFirstCommand(wanted);
+			int size = (wanted.get(0).index() < this.suspectedUntil) ? single : wanted.size();
+			long to = (size < wanted.size()) ? wanted.get(size).index() : end;
+			take(from, wanted.subList(0, size), to, size == single);
+			rest = wanted.subList(size, wanted.size());
+		}
+	}
+
+	private static int sizeOfFirstCommand(List<? extends Event<?>> events) {
+		long index = events.get(0).index();
+		return (int) events.stream().takeWhile((event) -> event.index() == index).count();
+	}
+
+	private void take(Position from, List<? extends Event<?>> events, long end, boolean single) {
+		Position to = from.movedTo(end, this.source.log().place(0).log(), this.source.entryAfter(events, end),
+				this.owner);
+		// Reset until it is known again: a commit may have succeeded although it threw an
+		// exception.
+		this.position = null;
+		try {
+			move(from, to, () -> this.methods.take(events));
+		}
+		catch (RuntimeException ex) {
+			if (!single && !isOutage(ex)) {
+				this.suspectedUntil = Math.max(this.suspectedUntil, end);
+				return;
+			}
+			if (!isLast(ex, events.get(0).index())) {
+				throw ex;
+			}
+			if (!this.settings.skip()) {
+				throw stopped(ex);
+			}
+			skip(from, to, events, ex);
+		}
+	}
+
+	/** Returns whether a method has used its last attempt. */
+	private boolean isLast(RuntimeException failure, long index) {
+		if (isOutage(failure)) {
+			return false;
+		}
+		this.attempts = (index == this.failedAt) ? this.attempts + 1 : 1;
+		this.failedAt = index;
+		return this.settings.attempts() > 0 && this.attempts >= this.settings.attempts();
+	}
+
+	/** A method that calls the cluster gets no answer without a leader. */
+	private boolean isOutage(RuntimeException failure) {
+		return Outage.isReasonOf(failure) || !this.source.log().status().connectivity().leader();
+	}
+
+	/** An operator may resume it, with the full number of attempts. */
+	private AttemptsExhaustedException stopped(RuntimeException failure) {
+		this.attempts = 0;
+		return new AttemptsExhaustedException(failure);
+	}
+
+	private void skip(Position from, Position to, List<? extends Event<?>> events, RuntimeException reason) {
+		logger.error("The projection {} skips {} after {} attempts: see omnipaxos_skipped_event", this.settings.name(),
+				events.stream().map(Event::key).toList(), this.attempts, reason);
+		try {
+			move(from, to, () -> events.forEach((event) -> this.positions.skip(from.key(), event,
+					StoredText.of(event.value()), StoredText.of(reason))));
+		}
+		catch (DataAccessException ex) {
+			if (Outage.isReasonOf(ex)) {
+				throw ex;
+			}
+			// The encoding of the database may lack a character.
+			move(from, to, () -> events.forEach((event) -> this.positions.skip(from.key(), event,
+					StoredText.plain(event.value()), StoredText.plain(reason))));
+		}
+	}
+
+	/** If nothing was written, the position has changed, and is read again. */
+	private void move(Position from, Position to, Runnable work) {
+		boolean done = this.positions.move(from, to, work);
+		this.position = done ? to : null;
+		this.moved |= done;
+	}
+
+}

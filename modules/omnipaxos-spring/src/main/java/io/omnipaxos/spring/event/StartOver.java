@@ -1,0 +1,27 @@
+package io.omnipaxos.spring.event;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+import org.springframework.aot.hint.annotation.Reflective;
+
+/**
+ * Marks the method of a {@link Projection} that fills its tables from a copy: when the
+ * projection is new, so far behind that it has missed events, or has a position that the
+ * log lacks, as after a restore. The method must delete the old rows first.
+ * <p>
+ * Its parameter is a copy of the state, and the next events follow it. For a log, it is
+ * the snapshot that has replaced its entries.
+ *
+ * @since 0.1.0
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Reflective
+public @interface StartOver {
+
+}

@@ -1,0 +1,85 @@
+package io.omnipaxos.spring.event;
+
+import java.util.List;
+import java.util.Set;
+
+import io.omnipaxos.node.LogPlace;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.state.Event;
+import io.omnipaxos.node.state.EventsListener;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.state.StateCopy;
+import io.omnipaxos.spring.internal.EmptyStartGuard;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the events of a state to a projection. */
+final class StateEvents implements EventsListener<Object>, Source {
+
+	/** Represents the last event if there was none. */
+	private static final String NONE = "none";
+
+	private final Replicated<?> state;
+
+	private final Set<Class<?>> types;
+
+	private final Projector projector;
+
+	StateEvents(Replicated<?> state, Projection settings, EventMethods methods, Positions positions,
+			@Nullable EmptyStartGuard guard) {
+		this.state = state;
+		this.types = Set.copyOf(methods.types());
+		this.projector = new Projector(settings, methods, positions, this, guard);
+	}
+
+	@Override
+	public long from(long next) {
+		return this.projector.from(next);
+	}
+
+	@Override
+	public void onEvents(List<Event<Object>> events, long next) {
+		this.projector.take(events, next);
+	}
+
+	@Override
+	public long onMissed(long first) {
+		return this.projector.missed(first);
+	}
+
+	@Override
+	public ReplicatedLog<?> log() {
+		return this.state.log();
+	}
+
+	@Override
+	public LogPlace place(long index) {
+		LogPlace place = Source.answer(this.state.place(this.types, index));
+		// Otherwise, there may have been an event that is no longer kept.
+		boolean none = place.entry().isEmpty() && place.complete();
+		return none ? new LogPlace(place.log(), NONE, true) : place;
+	}
+
+	/** Another release of the projection may have processed other types of events. */
+	@Override
+	public LogPlace placeAfterEntry(Position position) {
+		LogPlace ofAny = Source.answer(this.state.place(this.state.events(), position.afterEntry()));
+		return position.isProvenBy(ofAny) ? ofAny : place(position.afterEntry());
+	}
+
+	@Override
+	public String entryAfter(List<? extends Event<?>> events, long end) {
+		return events.get(events.size() - 1).key();
+	}
+
+	/** Events do not contain what the state had before the first one. */
+	@Override
+	public boolean isComplete() {
+		return false;
+	}
+
+	@Override
+	public StateCopy<?> copy() {
+		return this.state.copy().join();
+	}
+
+}

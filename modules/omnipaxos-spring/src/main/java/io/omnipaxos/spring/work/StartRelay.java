@@ -1,0 +1,196 @@
+package io.omnipaxos.spring.work;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.work.WorkRunner;
+import io.omnipaxos.work.WorkStatus;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Passes the starts that transactions have committed to the cluster, and removes the rows
+ * that are no longer needed. Only the table says what has committed: a database may roll
+ * back a commit without an exception. Thread-safe.
+ */
+final class StartRelay {
+
+	private static final Logger logger = LoggerFactory.getLogger(StartRelay.class);
+
+	/** How often to look for the starts of processes that have crashed. */
+	private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+	/** A process that runs passes its starts on within this time. */
+	private static final Duration OWN = Duration.ofSeconds(2);
+
+	private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+	/** A restored backup of the cluster runs steps again, which find their rows. */
+	private static final Duration STEPS_KEPT = Duration.ofDays(7);
+
+	private final WorkTables tables;
+
+	private final WorkRunner runner;
+
+	private @Nullable ScheduledExecutorService thread;
+
+	/** Completes after the next pass, which has not begun. */
+	private @Nullable CompletableFuture<Void> next;
+
+	/** Where to continue, so that starts that stay don't hold back later ones. */
+	private volatile StartRow position = StartRow.BEFORE_ALL;
+
+	/** For the thread. */
+	private boolean failing;
+
+	StartRelay(WorkTables tables, WorkRunner runner) {
+		this.tables = tables;
+		this.runner = runner;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	synchronized void start() {
+		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
+			Thread own = new Thread(null, task, "omnipaxos-work-starts", 0, false);
+			own.setDaemon(true);
+			return own;
+		});
+		started.scheduleWithFixedDelay(this::pass, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+		started.scheduleWithFixedDelay(() -> attempt(this::removeOldSteps), 1, 60, TimeUnit.MINUTES);
+		this.thread = started;
+	}
+
+	/** No interrupt, which would close the files of an embedded database. */
+	synchronized void stop() {
+		if (this.thread != null) {
+			this.thread.shutdown();
+			this.thread = null;
+		}
+	}
+
+	/**
+	 * Passes on what has committed so far.
+	 * @return future that completes once that was tried
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	synchronized CompletableFuture<Void> request() {
+		if (this.next != null) {
+			return this.next;
+		}
+		CompletableFuture<Void> passed = new CompletableFuture<>();
+		this.next = passed;
+		if (this.thread != null) {
+			this.thread.execute(this::pass);
+		}
+		else {
+			// Requests are served before the runner starts, and after it has stopped.
+			CompletableFuture.runAsync(this::pass);
+		}
+		return passed;
+	}
+
+	private void pass() {
+		CompletableFuture<Void> passed;
+		synchronized (this) {
+			passed = this.next;
+			this.next = null;
+		}
+		try {
+			attempt(() -> {
+				while (this.tables.isUsable() && passPage()) {
+					logger.debug("More starts wait in the table");
+				}
+			});
+		}
+		finally {
+			Optional.ofNullable(passed).ifPresent((waiting) -> waiting.complete(null));
+		}
+	}
+
+	/** Returns whether there may be more. */
+	private boolean passPage() {
+		List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis());
+		boolean more = starts.size() == WorkTables.PAGE;
+		if (!more) {
+			this.position = StartRow.BEFORE_ALL;
+		}
+		else if (!starts.get(WorkTables.PAGE - 1).own()) {
+			this.position = starts.get(WorkTables.PAGE - 1);
+		}
+		Map<String, CompletableFuture<Boolean>> started = new LinkedHashMap<>();
+		starts.forEach((start) -> started.put(start.key(),
+				CompletableFuture.completedFuture(start.content())
+					.thenCompose(this.runner::startCommitted)
+					.thenApply((done) -> true)));
+		finish(started, WorkTables::removeStarts);
+		return more;
+	}
+
+	/** A step of a workflow that is in progress may still run again. */
+	void removeOldSteps() {
+		if (!this.tables.prepare()) {
+			return;
+		}
+		List<Map.Entry<String, String>> steps = new ArrayList<>(
+				this.tables.steps(System.currentTimeMillis() - STEPS_KEPT.toMillis()).entrySet());
+		for (int from = 0; from < steps.size(); from += WorkTables.PAGE) {
+			Map<String, CompletableFuture<Boolean>> over = new LinkedHashMap<>();
+			steps.subList(from, Math.min(from + WorkTables.PAGE, steps.size()))
+				.forEach((step) -> over.put(step.getKey(),
+						this.runner.work().status(step.getValue()).thenApply(StartRelay::hasEnded)));
+			finish(over, WorkTables::removeSteps);
+			// Callers may wait for their starts.
+			pass();
+		}
+	}
+
+	private static boolean hasEnded(Optional<WorkStatus> status) {
+		return status.map((found) -> found.state() == State.DONE || found.state() == State.CANCELLED).orElse(true);
+	}
+
+	/**
+	 * Removes the rows whose futures are true, and then throws a failure of the others.
+	 */
+	private void finish(Map<String, CompletableFuture<Boolean>> rows, BiConsumer<WorkTables, List<String>> removal) {
+		try {
+			CompletableFuture.allOf(rows.values().toArray(CompletableFuture<?>[]::new))
+				.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+				.join();
+		}
+		finally {
+			removal.accept(this.tables,
+					rows.entrySet()
+						.stream()
+						.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))
+						.map(Map.Entry::getKey)
+						.toList());
+		}
+	}
+
+	/** An error would end the schedule, too. */
+	private void attempt(Runnable task) {
+		try {
+			task.run();
+			this.failing = false;
+		}
+		catch (RuntimeException | Error ex) {
+			logger.atLevel(this.failing ? Level.DEBUG : Level.WARN)
+				.log("Workflows that were started in transactions may wait. This node keeps trying: {}", ex.toString());
+			this.failing = true;
+		}
+	}
+
+}

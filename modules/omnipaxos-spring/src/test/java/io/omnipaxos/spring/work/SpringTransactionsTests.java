@@ -1,0 +1,324 @@
+package io.omnipaxos.spring.work;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.work.Durable;
+import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.Steps;
+import io.omnipaxos.work.WorkRunner;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Starts and steps in the transactions of an application, whose database is H2. */
+class SpringTransactionsTests {
+
+	final DataSource dataSource = newDatabase();
+
+	final JdbcTemplate jdbc = new JdbcTemplate(this.dataSource);
+
+	final PlatformTransactionManager manager = newManager(this.dataSource);
+
+	final TransactionTemplate transactions = new TransactionTemplate(this.manager);
+
+	private final OmniPaxosNode node = OmniPaxosNode
+		.builder(
+				new OmniPaxosConfig(ClusterConfig.of(1, 1), ServerConfig.of(new NodeId(1)).withElectionTickTimeout(10)))
+		.storage(new MemoryStorageFactory("data", 0))
+		.tickInterval(Duration.ofMillis(5))
+		.log(WorkRunner.log())
+		.log(ClusterLocks.log())
+		.build();
+
+	private final WorkRunner runner = new WorkRunner(this.node, ClusterLocks.on(this.node));
+
+	final DurableWork work = this.runner.work();
+
+	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+
+	DataSource newDatabase() {
+		return new DriverManagerDataSource("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+	}
+
+	PlatformTransactionManager newManager(DataSource database) {
+		return new JdbcTransactionManager(database);
+	}
+
+	@BeforeEach
+	void start() {
+		this.jdbc.execute("CREATE TABLE booking (name VARCHAR(100))");
+		this.context.registerBean(WorkRunner.class, () -> this.runner);
+		this.context.registerBean(PlatformTransactionManager.class, () -> this.manager);
+		this.context.registerBean(Orders.class,
+				() -> new Orders(this.jdbc, new AtomicInteger(), new CompletableFuture<>()));
+		this.context.registerBean(DurableMethods.class, () -> new DurableMethods(this.context.getBeanFactory(),
+				this.context.getBeanProvider(WorkRunner.class)));
+		this.node.start();
+		this.context.refresh();
+	}
+
+	@AfterEach
+	void stop() {
+		this.context.close();
+		this.node.stop(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void aWorkflowStartsIfAndOnlyIfItsTransactionCommits() {
+		this.transactions.executeWithoutResult((status) -> {
+			assertThat(get(this.work.start("rolled back", Orders::fulfil, "book"))).isTrue();
+			status.setRollbackOnly();
+		});
+		this.transactions.executeWithoutResult((status) -> {
+			assertThat(get(this.work.start("committed", Orders::fulfil, "Bücher 📚"))).isTrue();
+			assertThat(get(this.work.status("committed"))).isEmpty();
+		});
+
+		assertThat(get(this.work.result("committed", String.class))).isEqualTo("Bücher 📚");
+		assertThat(get(this.work.status("rolled back"))).isEmpty();
+		Awaitility.await().until(() -> this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start").isEmpty());
+	}
+
+	@Test
+	void aStartAfterASavepointIsRolledBackWithIt() {
+		TransactionTemplate nested = new TransactionTemplate(this.manager);
+		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		this.transactions.executeWithoutResult((outer) -> {
+			get(this.work.start("outer", Orders::fulfil, "book"));
+			nested.executeWithoutResult((inner) -> {
+				get(this.work.start("inner", Orders::fulfil, "book"));
+				inner.setRollbackOnly();
+			});
+		});
+		assertThat(get(this.work.status("inner"))).isEmpty();
+		assertThat(get(this.work.status("outer"))).isPresent();
+	}
+
+	@Test
+	void aStartThatACrashHasLeftInTheTableIsPassedOn() {
+		this.transactions.executeWithoutResult((status) -> {
+			get(this.work.start("crashed", Orders::fulfil, "book"));
+			// As if another process had written it, and not come to its callbacks.
+			this.jdbc.update("UPDATE omnipaxos_work_start SET process_key = ?, created_at = 0",
+					UUID.randomUUID().toString());
+			TransactionSynchronizationManager.clearSynchronization();
+			TransactionSynchronizationManager.initSynchronization();
+		});
+		this.context.stop();
+		this.context.start();
+		Awaitility.await().until(() -> get(this.work.status("crashed")).isPresent());
+	}
+
+	/** The manual of the previous release advises that. */
+	@Test
+	void aWorkflowIsStartedInACallbackAfterTheCommit() {
+		this.transactions.executeWithoutResult(
+				(status) -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						get(SpringTransactionsTests.this.work.start("commit", Orders::fulfil, "book"));
+					}
+
+					@Override
+					public void afterCompletion(int status) {
+						get(SpringTransactionsTests.this.work.start("completion", Orders::fulfil, "pen"));
+					}
+
+				}));
+		assertThat(get(this.work.result("commit", String.class))).isEqualTo("book");
+		assertThat(get(this.work.result("completion", String.class))).isEqualTo("pen");
+	}
+
+	@Test
+	void aTransactionThatCannotStoreAStartPassesItOnAfterItsCommit() {
+		TransactionTemplate reading = new TransactionTemplate(this.manager);
+		reading.setReadOnly(true);
+		reading.executeWithoutResult((status) -> get(this.work.start("reading", Orders::fulfil, "book")));
+		reading.executeWithoutResult((status) -> {
+			get(this.work.start("rolled back", Orders::fulfil, "book"));
+			status.setRollbackOnly();
+		});
+		assertThat(get(this.work.status("reading"))).isPresent();
+		assertThat(get(this.work.status("rolled back"))).isEmpty();
+	}
+
+	@Test
+	void anArgumentThatNoEntryCanHoldIsRefusedBeforeTheCommit() {
+		assertThatIllegalArgumentException().isThrownBy(() -> this.transactions
+			.executeWithoutResult((status) -> get(this.work.start("large", Orders::fulfil, "x".repeat(2 << 20)))));
+	}
+
+	@Test
+	void aStepRollsBackWhenItFailsAndItsRowIsKeptForAWeek() {
+		get(this.work.start("booked", Orders::book, "Zoë"));
+		assertThat(get(this.work.result("booked", String.class))).isEqualTo("Zoë 2");
+		assertThat(this.jdbc.queryForList("SELECT name FROM booking", String.class)).containsExactly("attempt 2");
+
+		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default"), this.runner);
+		relay.removeOldSteps();
+		assertThat(this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0")).isOne();
+		relay.removeOldSteps();
+		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_step")).isEmpty();
+	}
+
+	/**
+	 * A node has crashed or was cut off between the commit and the storing of the result.
+	 */
+	@Test
+	void aStepWhoseTransactionHasCommittedDoesNotRunAgain() throws Exception {
+		WorkTables tables = WorkTables.of(this.manager, "default");
+		for (Optional<String> result : List.of(Optional.of(" \"Zoë\""), Optional.<String>empty())) {
+			String key = UUID.randomUUID().toString();
+			assertThat(tables.once("order", key, () -> result.orElse(null))).isEqualTo(result.orElse(null));
+			assertThat(tables.once("order", key, () -> "\"again\""))
+				.isEqualTo(result.map((json) -> " \"Zo\\u00eb\"").orElse(null));
+		}
+	}
+
+	/** MySQL, Oracle and H2 commit before a statement such as CREATE TABLE. */
+	@Test
+	void aStepThatFailsAfterACommitInItsMiddleRunsAgain() throws Exception {
+		WorkTables tables = WorkTables.of(this.manager, "default");
+		String key = UUID.randomUUID().toString();
+		assertThatIOException().isThrownBy(() -> tables.once("order", key, () -> {
+			DataSourceUtils.getConnection(this.dataSource).commit();
+			throw new IOException("The import has failed");
+		}));
+		assertThat(tables.once("order", key, () -> "1")).isEqualTo("1");
+	}
+
+	/** After a deadlock, MySQL rolls back, and continues with a new transaction. */
+	@Test
+	void aStepThatReturnsAfterARollbackInItsMiddleFails() {
+		WorkTables tables = WorkTables.of(this.manager, "default");
+		assertThatIllegalStateException().isThrownBy(() -> tables.once("order", UUID.randomUUID().toString(), () -> {
+			DataSourceUtils.getConnection(this.dataSource).rollback();
+			this.jdbc.update("INSERT INTO booking VALUES ('second half')");
+			return "1";
+		}));
+		assertThat(this.jdbc.queryForList("SELECT * FROM booking")).isEmpty();
+	}
+
+	@Test
+	void aStepThatReturnsAfterItsTimeoutIsRolledBack() {
+		get(this.work.start("late", Orders::bookLate, "Zoë"));
+		this.context.getBean(Orders.class).ended().orTimeout(20, TimeUnit.SECONDS).join();
+		assertThat(this.jdbc.queryForList("SELECT * FROM booking")).isEmpty();
+	}
+
+	/** Both may have the default name of a cluster. */
+	@Test
+	void theStartsOfAnotherApplicationStayInTheTable() {
+		this.transactions.executeWithoutResult((status) -> {
+			get(this.work.start("other", Orders::fulfil, "book"));
+			this.jdbc.update(
+					"UPDATE omnipaxos_work_start SET process_key = ?, created_at = 0,"
+							+ " content = REPLACE(content, 'orders.fulfil', 'invoices.send')",
+					UUID.randomUUID().toString());
+		});
+		assertThat(get(this.work.status("other"))).isEmpty();
+		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start")).hasSize(1);
+	}
+
+	@Test
+	void startsOfARemovedMethodDoNotHoldBackLaterOnes() {
+		this.transactions.executeWithoutResult((status) -> {
+			get(this.work.start("later", Orders::fulfil, "book"));
+			String start = this.jdbc.queryForObject("SELECT content FROM omnipaxos_work_start", String.class);
+			String crashed = UUID.randomUUID().toString();
+			this.jdbc.update("UPDATE omnipaxos_work_start SET process_key = ?, created_at = 1", crashed);
+			for (int row = 0; row <= WorkTables.PAGE; row++) {
+				this.jdbc.update("INSERT INTO omnipaxos_work_start VALUES (?, 'default', ?, 0, ?)",
+						UUID.randomUUID().toString(), crashed, start.replace("orders.fulfil", "orders.removed"));
+			}
+		});
+		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default"), this.runner);
+		get(relay.request());
+		get(relay.request());
+
+		assertThat(get(this.work.status("later"))).isPresent();
+		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start")).hasSize(WorkTables.PAGE + 1);
+	}
+
+	static <T> T get(CompletableFuture<T> future) {
+		return future.orTimeout(20, TimeUnit.SECONDS).join();
+	}
+
+	record Orders(JdbcTemplate jdbc, AtomicInteger attempts, CompletableFuture<Integer> ended) {
+
+		@Durable
+		void bookLate(String guest, Steps steps) {
+			// Tried again, as the time can be over before a busy database has begun the
+			// transaction.
+			steps.inTransaction().timeout(Duration.ofSeconds(1)).run("book", (key) -> {
+				TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+					@Override
+					public void afterCompletion(int status) {
+						ended().complete(status);
+					}
+				});
+				// As a driver that waits for a lock, and ignores the interrupt.
+				while (!Thread.interrupted()) {
+					LockSupport.park();
+				}
+				this.jdbc.update("INSERT INTO booking VALUES (?)", guest);
+			});
+		}
+
+		@Durable
+		String fulfil(String sku, Steps steps) {
+			return sku;
+		}
+
+		@Durable
+		String book(String guest, Steps steps) {
+			return steps.inTransaction()
+				.pauses(Duration.ofMillis(1), Duration.ofMillis(1))
+				.run("book", String.class, (key) -> {
+					int attempt = this.attempts.incrementAndGet();
+					this.jdbc.update("INSERT INTO booking VALUES (?)", "attempt " + attempt);
+					if (attempt == 1) {
+						throw new IOException("A checked exception");
+					}
+					return guest + " " + attempt;
+				});
+		}
+
+	}
+
+}

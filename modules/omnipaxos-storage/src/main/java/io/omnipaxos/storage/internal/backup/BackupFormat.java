@@ -1,0 +1,42 @@
+package io.omnipaxos.storage.internal.backup;
+
+import java.nio.charset.StandardCharsets;
+
+import io.omnipaxos.storage.format.EntryBlock;
+
+/** The constants of the format. */
+final class BackupFormat {
+
+	static final int VERSION = 1;
+
+	/**
+	 * The first record: the cluster, its configuration ID, and the time in milliseconds.
+	 */
+	static final int HEADER = 1;
+
+	/**
+	 * Begins a log: its name, the index of its first entry, and the base and size of its
+	 * snapshot, or -1 and 0.
+	 */
+	static final int LOG = 2;
+
+	/** The next bytes of the snapshot. */
+	static final int SNAPSHOT = 3;
+
+	/** The next entries, as an {@link EntryBlock}. */
+	static final int ENTRIES = 4;
+
+	/** Ends a log. Has no content. */
+	static final int END_OF_LOG = 5;
+
+	/** The last record. Has no content. */
+	static final int END = 6;
+
+	private BackupFormat() {
+	}
+
+	static byte[] signature() {
+		return "OmniPaxos backup\n".getBytes(StandardCharsets.US_ASCII);
+	}
+
+}

@@ -1,0 +1,119 @@
+package io.omnipaxos.storage.internal.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+import io.omnipaxos.core.internal.copy.LogSink;
+import io.omnipaxos.core.internal.copy.LogStart;
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StoredSnapshot;
+import io.omnipaxos.storage.format.EntryBlock;
+
+/** Writes a backup, which is only valid once it is {@linkplain #finish() finished}. */
+public final class BackupWriter implements LogSink {
+
+	private static final int BLOCK_BYTES = 1 << 20;
+
+	private final CRC32C checksum = new CRC32C();
+
+	private final DataOutputStream unchecked;
+
+	private final DataOutputStream checked;
+
+	/** Index of the next entry. */
+	private long next;
+
+	/**
+	 * Begins a backup.
+	 * @param out stream that the caller closes
+	 */
+	public BackupWriter(OutputStream out, BackupHeader header) {
+		this.unchecked = new DataOutputStream(new BufferedOutputStream(out));
+		this.checked = new DataOutputStream(new CheckedOutputStream(this.unchecked, this.checksum));
+		write(this.checked, (file) -> {
+			file.write(BackupFormat.signature());
+			file.writeInt(BackupFormat.VERSION);
+		});
+		record(BackupFormat.HEADER, bytesOf((content) -> {
+			content.writeUTF(header.cluster());
+			content.writeInt(header.configurationId());
+			content.writeLong(header.time().toEpochMilli());
+		}));
+	}
+
+	@Override
+	public void begin(LogStart log) {
+		StoredSnapshot snapshot = log.snapshot();
+		record(BackupFormat.LOG, bytesOf((content) -> {
+			content.writeUTF(log.name());
+			content.writeLong(log.index());
+			content.writeLong((snapshot != null) ? snapshot.id().base() : -1);
+			content.writeLong((snapshot != null) ? snapshot.size() : 0);
+		}));
+		this.next = log.index();
+	}
+
+	@Override
+	public void snapshot(Payload piece) {
+		record(BackupFormat.SNAPSHOT, piece.array());
+	}
+
+	@Override
+	public void entries(List<Entry> entries) {
+		EntryBlock.of(this.next, entries, BLOCK_BYTES).forEach((block) -> record(BackupFormat.ENTRIES, block.bytes()));
+		this.next += entries.size();
+	}
+
+	@Override
+	public void end() {
+		record(BackupFormat.END_OF_LOG, new byte[0]);
+	}
+
+	/** Ends the backup, and flushes the stream. */
+	public void finish() {
+		record(BackupFormat.END, new byte[0]);
+		write(this.unchecked, (file) -> this.unchecked.flush());
+	}
+
+	private void record(int kind, byte[] content) {
+		write(this.checked, (file) -> {
+			file.writeByte(kind);
+			file.writeInt(content.length);
+			this.unchecked.writeInt((int) this.checksum.getValue());
+			file.write(content);
+			this.unchecked.writeInt((int) this.checksum.getValue());
+		});
+	}
+
+	private static byte[] bytesOf(Writing content) {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		write(new DataOutputStream(bytes), content);
+		return bytes.toByteArray();
+	}
+
+	private static void write(DataOutput out, Writing writing) {
+		try {
+			writing.to(out);
+		}
+		catch (IOException ex) {
+			throw new StorageException("The backup can't be written: " + ex.getMessage(), ex);
+		}
+	}
+
+	@FunctionalInterface
+	private interface Writing {
+
+		void to(DataOutput out) throws IOException;
+
+	}
+
+}

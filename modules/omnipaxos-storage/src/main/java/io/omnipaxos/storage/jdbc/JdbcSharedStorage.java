@@ -1,0 +1,362 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+
+import io.omnipaxos.core.internal.shared.Anchor;
+import io.omnipaxos.core.internal.shared.EntryLimit;
+import io.omnipaxos.core.internal.shared.Instance;
+import io.omnipaxos.core.internal.shared.Page;
+import io.omnipaxos.core.internal.shared.SharedLog;
+import io.omnipaxos.core.internal.shared.SharedSnapshot;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.internal.shared.SharedStorage.Append;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+
+/**
+ * The logs of a cluster in tables that all its instances share: in PostgreSQL, MySQL,
+ * MariaDB or H2. It keeps one connection from its first use until it is closed.
+ * <p>
+ * <b>Not for applications,</b> which set {@code omnipaxos.cluster.discovery=database}. It
+ * is public for the other modules, and may change in any release.
+ */
+public final class JdbcSharedStorage implements SharedStorage {
+
+	private static final int MAX_NAME = 255;
+
+	/** Positions that one statement deletes, so that it ends within its timeout. */
+	private static final int SWEEP_POSITIONS = 1000;
+
+	/**
+	 * Name of a row without data, which a cluster has from a restore or move until its
+	 * first instance starts.
+	 */
+	private static final String UNCLAIMED = "omnipaxos.unclaimed";
+
+	private static final String PUBLISH = """
+			update omnipaxos_shared_log
+			set snapshot_id = ?, snapshot_first = ?, snapshot_position = ?, snapshot_header = ?
+			where log_id = ? and coalesce(snapshot_position, -1) < ?
+			and (select sum(mark) from omnipaxos_shared_batch where log_id = ? and batch_position between ? and ?) = ?
+			and (select count(*) from omnipaxos_shared_snapshot where log_id = ? and snapshot_id = ?) = ?""";
+
+	private static final String SWEEP_BATCHES = """
+			delete from omnipaxos_shared_batch where log_id = ?
+			and batch_position < (select least(snapshot_first, ?) from omnipaxos_shared_log
+				where log_id = ? and snapshot_first is not null)""";
+
+	private static final String SWEEP_PIECES = """
+			delete from omnipaxos_shared_snapshot where log_id = ? and exists (select 1 from omnipaxos_shared_log head
+				where head.log_id = ? and head.snapshot_position >= omnipaxos_shared_snapshot.batch_position
+				and head.snapshot_id <> omnipaxos_shared_snapshot.snapshot_id)""";
+
+	private final KeptConnection connection;
+
+	private final String cluster;
+
+	/**
+	 * Creates a storage, without connecting.
+	 * @param dataSource provides separate connections to the primary server
+	 * @param cluster name of the cluster, at most 255 characters
+	 */
+	public JdbcSharedStorage(DataSource dataSource, String cluster) {
+		this.connection = new KeptConnection(dataSource);
+		this.cluster = checked("cluster", cluster);
+	}
+
+	private static String checked(String kind, String name) {
+		if (name.length() > MAX_NAME) {
+			throw new StorageException("The name of a %s may have %s characters in a database, and '%s' has %s"
+				.formatted(kind, MAX_NAME, name, name.length()), null);
+		}
+		return name;
+	}
+
+	/** Creates the tables that are missing. Several instances may do so at once. */
+	public void createTables() {
+		this.connection.write("The tables of the logs can't be created", (session) -> {
+			for (String statement : script(session.script()).split(";", -1)) {
+				if (!statement.isBlank()) {
+					create(session, statement);
+				}
+			}
+			return this;
+		});
+	}
+
+	/** PostgreSQL fails if another session creates the table at the same time. */
+	private static void create(Session session, String statement) throws SQLException {
+		try {
+			session.change(statement);
+		}
+		catch (SQLException ex) {
+			if (!Set.of("23505", "42P07", "42710").contains(String.valueOf(ex.getSQLState()))) {
+				throw ex;
+			}
+		}
+	}
+
+	private static String script(String name) {
+		try (InputStream in = Objects.requireNonNull(JdbcSharedStorage.class.getResourceAsStream(name), name)) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** Returns why commits are not durable in this database, or {@code null}. */
+	public @Nullable String weakness() {
+		return this.connection.read("The database can't be used", Session::dialect).weakness();
+	}
+
+	/** Returns the names of all clusters that have logs in these tables. */
+	public List<String> clusters() {
+		return this.connection.read("The logs can't be read",
+				(session) -> session.rows(
+						"select distinct cluster_name from omnipaxos_shared_log order by cluster_name",
+						(row) -> row.getString(1)));
+	}
+
+	/**
+	 * Returns the names of the clusters whose logs are restored or moved here, and were
+	 * not {@linkplain #claim claimed} since.
+	 */
+	public List<String> unclaimedClusters() {
+		return this.connection.read("The logs can't be read",
+				(session) -> session.rows(
+						"select distinct cluster_name from omnipaxos_shared_log"
+								+ " where log_name in (?, ?) and moved is null order by cluster_name",
+						(row) -> row.getString(1), UNCLAIMED, SharedLog.INCOMPLETE_COPY));
+	}
+
+	/** Records that an instance has found the logs under their name. */
+	public void claim() {
+		this.connection.write("The logs can't be marked", this::deleteUnclaimed);
+	}
+
+	private boolean deleteUnclaimed(Session session) throws SQLException {
+		return session.change("delete from omnipaxos_shared_log where cluster_name = ? and log_name = ?", this.cluster,
+				UNCLAIMED) > 0;
+	}
+
+	@Override
+	public Map<String, SharedLog> logs() {
+		return this.connection
+			.read("The logs can't be read",
+					(session) -> session.rows(
+							"select log_name, log_id, format_version, snapshot_id, snapshot_header, moved"
+									+ " from omnipaxos_shared_log where cluster_name = ?",
+							JdbcSharedStorage::log, this.cluster))
+			.stream()
+			.filter((log) -> !log.name().equals(UNCLAIMED))
+			.collect(Collectors.toMap(SharedLog::name, (log) -> log));
+	}
+
+	private static SharedLog log(ResultSet row) throws SQLException {
+		if (row.getInt(3) != SharedFormat.VERSION) {
+			throw new StorageException(("Log %s is stored in format %s, and this version of the library reads format"
+					+ " %s: start the version that wrote it")
+				.formatted(row.getString(1), row.getInt(3), SharedFormat.VERSION), null);
+		}
+		byte[] header = row.getBytes(5);
+		return new SharedLog(row.getString(1), row.getLong(2),
+				(header != null) ? SharedFormat.snapshot(row.getLong(2), row.getLong(4), header) : null,
+				row.getString(6));
+	}
+
+	@Override
+	public void begin(long log) {
+		this.connection.write("A log can't be created", (session) -> SharedBatches.begin(session, log));
+	}
+
+	@Override
+	public boolean register(List<SharedLog> logs) {
+		return this.connection.write("A log can't be created", (session) -> insert(session, logs));
+	}
+
+	/**
+	 * Registers {@linkplain #unclaimedClusters unclaimed} logs instead of others, all or
+	 * none. The caller then {@linkplain #delete deletes} the rows of the previous ones.
+	 * @return {@code false} if a further log has one of the names
+	 */
+	public boolean replace(Collection<SharedLog> previous, List<SharedLog> logs) {
+		List<SharedLog> rows = new ArrayList<>(logs);
+		rows.add(new SharedLog(UNCLAIMED, ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0), null, null));
+		return this.connection.write("The logs can't be registered", (session) -> session.atomically((inside) -> {
+			for (SharedLog log : previous) {
+				inside.change("delete from omnipaxos_shared_log where log_id = ?", log.id());
+			}
+			deleteUnclaimed(inside);
+			return insert(inside, rows);
+		}));
+	}
+
+	private boolean insert(Session session, List<SharedLog> logs) throws SQLException {
+		List<String> rows = new ArrayList<>();
+		List<Object> values = new ArrayList<>();
+		// Instances that insert their rows in the same order can't deadlock.
+		for (SharedLog log : logs.stream().sorted(Comparator.comparing(SharedLog::name)).toList()) {
+			SharedSnapshot snapshot = log.snapshot();
+			rows.add((snapshot != null) ? "(?, ?, ?, ?, ?, ?, ?, ?)" : "(?, ?, ?, ?, null, null, null, null)");
+			values.addAll(List.of(this.cluster, checked("log", log.name()), log.id(), SharedFormat.VERSION));
+			if (snapshot != null) {
+				values.addAll(List.of(snapshot.id(), snapshot.anchor().first(), snapshot.anchor().position(),
+						SharedFormat.header(snapshot)));
+			}
+		}
+		return logs.isEmpty() || session.insert("insert into omnipaxos_shared_log (cluster_name, log_name, log_id,"
+				+ " format_version, snapshot_id, snapshot_first, snapshot_position, snapshot_header) values "
+				+ String.join(", ", rows), values.toArray());
+	}
+
+	@Override
+	public void delete(long log) {
+		for (String table : List.of("log", "batch", "snapshot")) {
+			this.connection.write("A log can't be deleted",
+					(session) -> session.change("delete from omnipaxos_shared_" + table + " where log_id = ?", log));
+		}
+	}
+
+	@Override
+	public void markMoved(@Nullable String destination) {
+		this.connection.write("The logs can't be marked",
+				(session) -> session.change(
+						"update omnipaxos_shared_log set moved = nullif(?, '') where cluster_name = ?",
+						cut(Objects.requireNonNullElse(destination, "")), this.cluster));
+	}
+
+	private static String cut(String text) {
+		return text.substring(0, Math.min(text.length(), MAX_NAME));
+	}
+
+	@Override
+	public EntryLimit entryLimit() {
+		return this.connection.read("The database can't be used", Session::packets).checked();
+	}
+
+	@Override
+	public void append(List<Append> batches) {
+		this.connection.write("Entries can't be written", (session) -> SharedBatches.append(session, batches));
+	}
+
+	@Override
+	public List<Page> appendAndRead(List<Append> batches, List<Anchor> anchors) {
+		if (this.connection.read("Entries can't be written", Session::sql) != SharedSql.POSTGRESQL) {
+			return SharedStorage.super.appendAndRead(batches, anchors);
+		}
+		return this.connection.write("Entries can't be written",
+				(session) -> SharedBatches.appendAndRead(session, batches, anchors));
+	}
+
+	@Override
+	public List<Page> read(List<Anchor> anchors) {
+		return anchors.isEmpty() ? List.of()
+				: this.connection.read("Entries can't be read", (session) -> SharedBatches.read(session, anchors));
+	}
+
+	@Override
+	public void writePiece(SharedSnapshot snapshot, long offset, Payload data) {
+		this.connection.write("A snapshot can't be written",
+				(session) -> session.insert(
+						"insert into omnipaxos_shared_snapshot (log_id, snapshot_id, byte_offset, batch_position, data)"
+								+ " values (?, ?, ?, ?, ?)",
+						snapshot.anchor().log(), snapshot.id(), offset, snapshot.anchor().position(),
+						SharedFormat.seal(snapshot.id(), offset, data)));
+	}
+
+	@Override
+	public @Nullable Payload readPiece(SharedSnapshot snapshot, long offset) {
+		List<byte[]> found = this.connection.read("A snapshot can't be read", (session) -> session.rows(
+				"select data from omnipaxos_shared_snapshot where log_id = ? and snapshot_id = ? and byte_offset = ?",
+				(row) -> row.getBytes(1), snapshot.anchor().log(), snapshot.id(), offset));
+		return found.isEmpty() ? null : SharedFormat.open(snapshot.id(), offset, found.get(0),
+				"omnipaxos_shared_snapshot with snapshot_id %s and byte_offset %s".formatted(snapshot.id(), offset));
+	}
+
+	@Override
+	public void publish(SharedSnapshot snapshot) {
+		Anchor anchor = snapshot.anchor();
+		long last = anchor.position() + ((snapshot.nextMark() != 0) ? 1 : 0);
+		this.connection.write("A snapshot can't be published",
+				(session) -> session.change(PUBLISH, snapshot.id(), anchor.first(), anchor.position(),
+						SharedFormat.header(snapshot), anchor.log(), anchor.position(), anchor.log(), anchor.first(),
+						last, anchor.sum() + snapshot.nextMark(), anchor.log(), snapshot.id(), snapshot.pieces()));
+	}
+
+	@Override
+	public boolean sweep(long log) {
+		return this.connection.write("Old entries can't be deleted", (session) -> {
+			long oldest = Sql.row(session.connection(),
+					"select min(batch_position) from omnipaxos_shared_batch where log_id = ?", (row) -> row.getLong(1),
+					log);
+			return session.change(SWEEP_BATCHES, log, oldest + SWEEP_POSITIONS, log) > 0
+					|| session.change(SWEEP_PIECES, log, log) > 0;
+		});
+	}
+
+	@Override
+	public void renew(NodeId instance, String name, Map<String, String> facts) {
+		byte[] stored = SharedFormat.facts(instance, facts);
+		this.connection.write("This instance can't be recorded", (session) -> {
+			String now = session.sql().now();
+			return session.change(
+					"update omnipaxos_shared_instance set renewed_at = " + now
+							+ ", facts = ? where cluster_name = ? and node_id = ?",
+					stored, this.cluster, instance.value()) > 0
+					|| session.insert(
+							"insert into omnipaxos_shared_instance (cluster_name, node_id, instance_name, started_at,"
+									+ " renewed_at, facts) values (?, ?, ?, " + now + ", " + now + ", ?)",
+							this.cluster, instance.value(), cut(name), stored);
+		});
+	}
+
+	@Override
+	public List<Instance> instances() {
+		return this.connection.read("The instances can't be read",
+				(session) -> session.rows(
+						"select node_id, instance_name, started_at, renewed_at, " + session.sql().now() + ", facts"
+								+ " from omnipaxos_shared_instance where cluster_name = ? order by started_at, node_id",
+						JdbcSharedStorage::instance, this.cluster));
+	}
+
+	private static Instance instance(ResultSet row) throws SQLException {
+		NodeId id = new NodeId(row.getLong(1));
+		return new Instance(id, row.getString(2), row.getLong(3), row.getLong(4), row.getLong(5),
+				SharedFormat.facts(id, row.getBytes(6)));
+	}
+
+	@Override
+	public void remove(NodeId instance) {
+		this.connection.write("An instance can't be removed",
+				(session) -> session.change(
+						"delete from omnipaxos_shared_instance where cluster_name = ? and node_id = ?", this.cluster,
+						instance.value()));
+	}
+
+	@Override
+	public void close() {
+		this.connection.close();
+	}
+
+}

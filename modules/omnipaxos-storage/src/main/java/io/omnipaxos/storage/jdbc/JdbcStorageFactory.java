@@ -1,0 +1,160 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageIdentityException;
+import io.omnipaxos.storage.format.NodeData.KnownPeer;
+import io.omnipaxos.storage.format.NodeIdentity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens the logs of a node in a relational database: H2, MariaDB, MySQL or PostgreSQL.
+ * The tables are created by the script for that database in this package, such as
+ * {@code schema-postgresql.sql}. A schema contains the logs of one node only.
+ * <p>
+ * Each open log reserves one connection of the data source for its writes, and all logs
+ * together one more for reads. The connection pool has to be large enough for these and
+ * for those of the application. The data source must provide separate connections, not
+ * that of the caller's transaction.
+ * <p>
+ * <b>On H2, this class sets {@code WRITE_DELAY} to 0</b> for the whole database, so that
+ * every commit is written immediately. A database that can't guarantee durable commits is
+ * used with a warning. If anything else connects to an H2 database first, call
+ * {@link H2Recovery#findLastCommits(DataSource)} before that. Thread-safe.
+ */
+public final class JdbcStorageFactory implements StorageFactory {
+
+	private static final Logger logger = LoggerFactory.getLogger(JdbcStorageFactory.class);
+
+	private final DataSource dataSource;
+
+	private final Dialect dialect;
+
+	private final NodeIdentity identity;
+
+	private final PeerTable peers;
+
+	private final SharedConnection reads = new SharedConnection();
+
+	/**
+	 * Opens the data of a node. Data without an owner become those of this node.
+	 * @param dataSource data source with the tables
+	 * @param cluster name of the cluster, at most 255 characters
+	 * @param node the node
+	 * @throws StorageIdentityException if the data belong to another cluster or node
+	 * @throws StorageException if the database can't be reached, or lacks the tables
+	 */
+	public JdbcStorageFactory(DataSource dataSource, String cluster, NodeId node) {
+		this.dataSource = dataSource;
+		H2Recovery.findLastCommitsOnce(dataSource);
+		this.dialect = dialectOf(dataSource);
+		Database database = database();
+		this.identity = CopyCheck.check(database, database.write("The node's identity can't be read",
+				(connection) -> IdentityTable.claim(connection, cluster, node, this.dialect)));
+		this.peers = new PeerTable(this::database);
+		if (this.dialect.weakness() != null) {
+			logger.warn("Decided entries may be lost in a crash: {}", this.dialect.weakness());
+		}
+	}
+
+	private Database database() {
+		return new Database(this.dataSource, this.dialect, this.reads, System::nanoTime);
+	}
+
+	/**
+	 * Runs on a separate thread, because it is not known yet whether interrupts harm the
+	 * database.
+	 */
+	static Dialect dialectOf(DataSource dataSource) {
+		try (CalmThreads threads = new CalmThreads()) {
+			return threads.call(() -> ask(dataSource));
+		}
+	}
+
+	private static Dialect ask(DataSource dataSource) {
+		try (Connection connection = dataSource.getConnection()) {
+			return Dialect.of(connection);
+		}
+		catch (SQLException ex) {
+			throw unusable(ex);
+		}
+	}
+
+	/**
+	 * Checks that a database can be used.
+	 * @param dataSource data source of the database
+	 * @throws StorageException if it can't, with the reason
+	 */
+	public static void check(DataSource dataSource) {
+		dialectOf(dataSource);
+	}
+
+	/**
+	 * Returns an exception with the reason why a database can't be used.
+	 * @param failure exception of the driver, or one with such a cause
+	 */
+	public static StorageException unusable(Exception failure) {
+		Throwable cause = failure;
+		while (cause != null && !(cause instanceof SQLException)) {
+			cause = cause.getCause();
+		}
+		return new StorageException(
+				"The database can't be used: "
+						+ ((cause instanceof SQLException ex) ? SqlFailures.reasonOf(ex) : failure.getMessage()),
+				(cause != null) ? cause : failure);
+	}
+
+	/** Returns where the logs are. */
+	@Override
+	public String toString() {
+		return "the database";
+	}
+
+	@Override
+	public String storageId() {
+		return this.identity.storageId();
+	}
+
+	NodeIdentity identity() {
+		return this.identity;
+	}
+
+	@Override
+	public synchronized Storage open(String log) {
+		Storage opened = JdbcStorage.open(database(), this.identity, log, this.reads::closed);
+		this.reads.opened();
+		return opened;
+	}
+
+	@Override
+	public Set<String> usedLogs() {
+		return database().read("The names of the logs can't be read", LogRow::used);
+	}
+
+	@Override
+	public PeerStorageIds peersIn(int configurationId) {
+		return this.peers.in(configurationId);
+	}
+
+	/** Returns the stored identities of all peers. */
+	List<KnownPeer> peers() {
+		return this.peers.all();
+	}
+
+	/** Does nothing: the data source belongs to the application. */
+	@Override
+	public void close() {
+	}
+
+}

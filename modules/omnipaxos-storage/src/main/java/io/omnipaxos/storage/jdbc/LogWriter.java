@@ -1,0 +1,183 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Objects;
+
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.LogHeader;
+import io.omnipaxos.storage.format.WritePlan;
+import io.omnipaxos.storage.format.WritePlan.SnapshotChange;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a log on its reserved connection, with one transaction for each batch.
+ */
+final class LogWriter {
+
+	private static final Logger logger = LoggerFactory.getLogger(LogWriter.class);
+
+	private static final String UPDATE = "update omnipaxos_log set write_count = ?, header = ? "
+			+ "where log_id = ? and write_count = ? and owner = ?";
+
+	private final LentConnection lent;
+
+	private final Connection connection;
+
+	private final Dialect dialect;
+
+	private LogRow row;
+
+	private boolean lost;
+
+	/**
+	 * Whether there may be entries left that were compacted, possibly before the last
+	 * restart.
+	 */
+	private boolean sweeping = true;
+
+	private final EntryTable entries;
+
+	private final SnapshotTable snapshots;
+
+	LogWriter(LentConnection lent, Dialect dialect, LogRow row) {
+		this.lent = lent;
+		this.connection = lent.connection();
+		this.dialect = dialect;
+		this.row = row;
+		this.entries = new EntryTable(this.connection, dialect, row.logId());
+		this.snapshots = new SnapshotTable(this.connection, dialect, row.logId());
+	}
+
+	LogRow row() {
+		return this.row;
+	}
+
+	/**
+	 * Executes a plan. The data are on the disk when this method returns.
+	 * @throws SQLException if it failed. If a new writer may succeed, this one
+	 * {@link #isLost() is lost}
+	 */
+	void write(WritePlan plan) throws SQLException {
+		this.row = this.dialect.writing(() -> {
+			commit(plan);
+			force();
+			return this.row.written(plan.after());
+		});
+	}
+
+	private void commit(WritePlan plan) throws SQLException {
+		try {
+			apply(plan);
+			update(plan.after());
+			this.connection.commit();
+		}
+		catch (SQLException ex) {
+			SQLException failure = SqlFailures.unbatched(ex);
+			if (!SqlFailures.isDatabaseClosed(failure)) {
+				rollback(failure);
+			}
+			throw judged(failure);
+		}
+		catch (RuntimeException | Error ex) {
+			rollback(ex);
+			throw ex;
+		}
+	}
+
+	private void apply(WritePlan plan) throws SQLException {
+		if (plan.cuts()) {
+			this.entries.cut(plan.cutAt());
+		}
+		this.entries.insert(plan.from(), plan.entries());
+		for (SnapshotChange change : plan.snapshots()) {
+			this.snapshots.apply(change);
+		}
+		if (this.sweeping || plan.dropBefore() > 0) {
+			this.sweeping = this.entries.sweep(plan.after().state().compactedIndex());
+		}
+	}
+
+	private void update(LogHeader after) throws SQLException {
+		int updated = Sql.change(this.connection, UPDATE, this.row.writeCount() + 1,
+				after.toBytes(this.row.logId(), this.row.name()), this.row.logId(), this.row.writeCount(),
+				this.row.owner());
+		if (updated != 1) {
+			throw new StorageException(
+					"Log %s was opened by another process, but can only have one owner".formatted(this.row.name()),
+					null);
+		}
+	}
+
+	/** Forces committed data to the disk. */
+	void force() throws SQLException {
+		try {
+			this.dialect.force(this.connection);
+		}
+		catch (SQLException ex) {
+			throw judged(ex);
+		}
+	}
+
+	/**
+	 * Checks whether another connection may succeed, while this one can still be used for
+	 * that.
+	 */
+	private SQLException judged(SQLException failure) {
+		if (SqlFailures.isDatabaseClosed(failure)) {
+			// There is no ownership to release.
+			this.lost = true;
+			return failure;
+		}
+		if (!SqlFailures.isPassing(failure, this.connection)) {
+			return failure;
+		}
+		this.lost = true;
+		this.lent.closeAfter(failure);
+		return new SQLTransientConnectionException(failure.getMessage(), failure.getSQLState(), failure);
+	}
+
+	/**
+	 * Returns whether this writer can't be used any more, because it has lost its
+	 * connection.
+	 */
+	boolean isLost() {
+		return this.lost;
+	}
+
+	private void rollback(Throwable cause) {
+		try {
+			this.connection.rollback();
+		}
+		catch (SQLException ex) {
+			cause.addSuppressed(ex);
+		}
+	}
+
+	/** Releases the ownership of the log, if possible, and returns the connection. */
+	void release() {
+		if (this.lost) {
+			return;
+		}
+		try {
+			this.dialect.writing(() -> {
+				// After an Error, there may be an open transaction, which must not be
+				// committed.
+				this.connection.rollback();
+				this.row.release(this.connection);
+				this.connection.commit();
+				return this.row;
+			});
+			this.dialect.forget(this.connection, Objects.requireNonNull(this.row.owner()));
+			this.lent.close();
+		}
+		catch (SQLException ex) {
+			this.lent.abandonAfter(ex);
+			// The session ends together with its connection, which also releases the log.
+			logger.warn("Returning the connection of log {} to its pool failed: {}", this.row.name(), ex.toString());
+		}
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.omnipaxos.storage.tool;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import io.omnipaxos.core.internal.copy.LogSink;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.DirectoryProblem;
+import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.internal.backup.BackupHeader;
+import io.omnipaxos.storage.internal.backup.BackupReader;
+import io.omnipaxos.storage.internal.backup.BackupWriter;
+
+/** Writes a backup file, which only gets its name once it is complete. */
+final class Backup {
+
+	private final PrintStream out;
+
+	private final Path file;
+
+	Backup(PrintStream out, Path file) {
+		if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+			throw new IllegalArgumentException("%s exists already. Name a new file for the backup".formatted(file));
+		}
+		this.out = out;
+		this.file = file.toAbsolutePath();
+	}
+
+	/** Reads a whole backup, and tells what it contains. */
+	static BackupHeader check(PrintStream out, Path file, Inventory logs) {
+		BackupHeader header = BackupReader.read(file, logs);
+		out.printf("%s is a complete backup of cluster %s, taken at %s%n", file, header.cluster(), header.time());
+		logs.lines().forEach(out::println);
+		return header;
+	}
+
+	/** Copies the storage of a stopped node. */
+	void of(Place from) {
+		try (NodeData data = from.open(); OpenLogs logs = OpenLogs.of(data)) {
+			MoveMark.of(data.identity()).filter((mark) -> mark.stage() == MoveMark.Stage.ARRIVING).ifPresent((mark) -> {
+				throw new StorageException("%s contains an incomplete copy".formatted(from), null);
+			});
+			String cluster = from.clusterOf(data.identity());
+			write(new BackupHeader(cluster, logs.configuration().configurationId(), Instant.now()), logs::writeTo);
+		}
+	}
+
+	/** Copies the logs in a shared database. */
+	void of(SharedPlace from) {
+		SharedSource logs = new SharedSource(from.storage(), from.existingLogs().values());
+		write(new BackupHeader(from.cluster(), SharedStorage.CONFIGURATION.configurationId(), Instant.now()),
+				logs::writeTo);
+	}
+
+	private void write(BackupHeader header, Consumer<LogSink> source) {
+		Path directory = Objects.requireNonNull(this.file.getParent());
+		try {
+			// Only its owner can read a temporary file.
+			Path unfinished = Files.createTempFile(Files.createDirectories(directory), "omnipaxos", ".new");
+			try {
+				write(unfinished, header, source);
+				Files.move(unfinished, this.file);
+			}
+			finally {
+				Files.deleteIfExists(unfinished);
+			}
+		}
+		catch (IOException ex) {
+			throw new StorageException(
+					"The backup %s can't be written: %s".formatted(this.file, DirectoryProblem.of(directory, ex)), ex);
+		}
+		check(this.out, this.file, new Inventory());
+	}
+
+	private static void write(Path file, BackupHeader header, Consumer<LogSink> source) throws IOException {
+		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+			BackupWriter backup = new BackupWriter(Channels.newOutputStream(channel), header);
+			source.accept(backup);
+			backup.finish();
+			channel.force(true);
+		}
+	}
+
+}

@@ -1,0 +1,107 @@
+package io.omnipaxos.storage.tool;
+
+import java.io.PrintStream;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Optional;
+
+import io.omnipaxos.core.internal.shared.SharedLog;
+import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.format.NodeIdentity;
+
+/**
+ * Moves the logs of a shared database to the storage of a node, where their history
+ * continues. As in a {@link Move}, the original is closed first, and names one copy
+ * before that is activated.
+ */
+final class MoveFromDatabase {
+
+	/** What instances report as the destination until a copy is complete. */
+	private static final String LEAVING = "a copy that is not complete: repeat the move, or undo it with 'cancel'";
+
+	private final PrintStream out;
+
+	private final SharedPlace from;
+
+	private final Collection<SharedLog> logs;
+
+	MoveFromDatabase(PrintStream out, SharedPlace from) {
+		this.out = out;
+		this.from = from;
+		this.logs = from.existingLogs().values();
+	}
+
+	private Optional<String> destination() {
+		return this.logs.stream().map(SharedLog::moved).filter(Objects::nonNull).findFirst();
+	}
+
+	/** Moves the logs, or completes an interrupted move. */
+	void run(Place to, NodeId node) {
+		String chosen = destination().filter((text) -> !text.equals(LEAVING)).orElse(null);
+		NodeIdentity identity = (chosen != null) ? finish(to, chosen) : copy(to, node);
+		this.out.printf("Moved. %s. No instance starts from the database any more%n", FirstNode.starting(to, identity));
+		to.markUnclaimed(identity.cluster());
+	}
+
+	private NodeIdentity copy(Place to, NodeId node) {
+		SharedStorage storage = this.from.storage();
+		this.from.checkStopped();
+		Inventory inventory = new Inventory();
+		new SharedSource(storage, this.logs).writeTo(inventory);
+		inventory.lines().forEach(this.out::println);
+		to.checkRoom(inventory.bytes());
+		NodeIdentity identity = NodeIdentity.draw(this.from.cluster(), node, false);
+		try (FirstNode target = new FirstNode(to, identity, SharedStorage.CONFIGURATION.configurationId())) {
+			storage.markMoved(LEAVING);
+			try {
+				// An instance may have started, and written, since the first reading.
+				this.from.checkStopped();
+				new SharedSource(storage, this.from.existingLogs().values()).writeTo(target);
+			}
+			catch (RuntimeException ex) {
+				this.out
+					.printf("No instance can start now. Fix the cause, empty %s, and repeat the command. Or undo the"
+							+ " move with 'cancel'. The cause:%n", to);
+				throw ex;
+			}
+			storage.markMoved("%s in %s".formatted(nameOf(identity), to));
+			target.activate();
+		}
+		return identity;
+	}
+
+	private static String nameOf(NodeIdentity copy) {
+		return "the storage " + copy.storageId();
+	}
+
+	/** Activates the chosen copy, unless this was done before. */
+	private NodeIdentity finish(Place to, String chosen) {
+		try (NodeData target = to.open()) {
+			NodeIdentity found = target.identity();
+			MoveMark mark = MoveMark.of(found).orElse(null);
+			if (mark == null || mark.stage() != MoveMark.Stage.ARRIVING || !chosen.startsWith(nameOf(found))) {
+				throw new StorageException("%s does not wait for them".formatted(to), null);
+			}
+			target.identify(mark.removedFrom(found));
+			return target.identity();
+		}
+		catch (StorageException ex) {
+			throw new StorageException(
+					"The logs of %s were already moved, to %s. %s".formatted(this.from, chosen, ex.getMessage()), ex);
+		}
+	}
+
+	/** Cancels a move for which no copy was chosen. */
+	void cancel() {
+		if (destination().filter(LEAVING::equals).isEmpty()) {
+			throw new StorageException("There is nothing to cancel for %s. %s".formatted(this.from,
+					destination().map((text) -> "Its logs were moved to " + text).orElse("No move was started")), null);
+		}
+		this.from.storage().markMoved(null);
+		this.out.printf("Instances start from %s again. The incomplete copies can be deleted%n", this.from);
+	}
+
+}

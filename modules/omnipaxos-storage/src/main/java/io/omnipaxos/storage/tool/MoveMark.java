@@ -1,0 +1,109 @@
+package io.omnipaxos.storage.tool;
+
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.omnipaxos.storage.format.NodeIdentity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A mark in the identity of data that are being moved. It replaces the name of the
+ * cluster, so that no release starts a node with these data, and each reports the mark in
+ * its error message. The identity of the storage does not change.
+ *
+ * @param cluster name of the cluster
+ * @param stage stage of the move
+ * @param id random number of the move, which the original shares with its copies
+ * @param chosen random number of the chosen copy, which the original shares with it while
+ * it is being activated; {@code null} before and after that
+ */
+record MoveMark(String cluster, Stage stage, String id, @Nullable String chosen) {
+
+	private static final Pattern MARKED = Pattern.compile("(.*) \\((.*), move ([0-9a-f]{8})(?:-([0-9a-f]{8}))?\\)",
+			Pattern.DOTALL);
+
+	/** Returns the mark of an original when a move starts. */
+	static MoveMark begin(NodeIdentity original) {
+		return new MoveMark(original.cluster(), Stage.LEAVING, draw(), null);
+	}
+
+	private static String draw() {
+		return UUID.randomUUID().toString().substring(0, 8);
+	}
+
+	/** Returns the mark of an identity, if it has one. */
+	static Optional<MoveMark> of(NodeIdentity identity) {
+		Matcher matcher = MARKED.matcher(identity.cluster());
+		if (matcher.matches()) {
+			for (Stage stage : Stage.values()) {
+				if (stage.text.equals(matcher.group(2))) {
+					return Optional.of(new MoveMark(matcher.group(1), stage, matcher.group(3), matcher.group(4)));
+				}
+			}
+		}
+		return Optional.empty();
+	}
+
+	/** Returns the name of the cluster, whether the identity has a mark or not. */
+	static String clusterOf(NodeIdentity identity) {
+		return of(identity).map(MoveMark::cluster).orElse(identity.cluster());
+	}
+
+	MoveMark at(Stage other) {
+		return new MoveMark(this.cluster, other, this.id, this.chosen);
+	}
+
+	/** Returns the mark for when a copy was chosen. */
+	MoveMark choosing() {
+		return new MoveMark(this.cluster, this.stage, this.id, draw());
+	}
+
+	/** Returns the mark for when the chosen copy is active. */
+	MoveMark done() {
+		return new MoveMark(this.cluster, this.stage, this.id, null);
+	}
+
+	/** Returns an identity with this mark. */
+	NodeIdentity on(NodeIdentity identity) {
+		String move = (this.chosen != null) ? this.id + "-" + this.chosen : this.id;
+		return new NodeIdentity("%s (%s, move %s)".formatted(this.cluster, this.stage.text, move), identity.node(),
+				identity.storageId());
+	}
+
+	/** Returns the identity without a mark, with which a node can start. */
+	NodeIdentity removedFrom(NodeIdentity identity) {
+		return new NodeIdentity(this.cluster, identity.node(), identity.storageId());
+	}
+
+	/** Stage of a move. */
+	enum Stage {
+
+		/** The original before a copy is chosen. */
+		LEAVING("being moved to another storage",
+				"until the move is complete. Repeat it, use another empty place, or undo it with 'cancel'"),
+
+		/** The original after a copy was chosen. */
+		LEFT("moved to another storage", "again. If none can start from the other place either, repeat the move"),
+
+		/** A copy before it is activated. */
+		ARRIVING("not complete", "until the move is complete. Repeat it");
+
+		private final String text;
+
+		private final String advice;
+
+		Stage(String text, String advice) {
+			this.text = text;
+			this.advice = "No node starts from here " + advice;
+		}
+
+		/** Returns the consequence for the node, and what to do. */
+		String advice() {
+			return this.advice;
+		}
+
+	}
+
+}

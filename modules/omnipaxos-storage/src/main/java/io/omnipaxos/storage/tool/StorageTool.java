@@ -1,0 +1,266 @@
+package io.omnipaxos.storage.tool;
+
+import java.io.File;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.omnipaxos.core.internal.shared.SharedLog;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StoredState;
+import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.format.NodeIdentity;
+
+/**
+ * Command line tool that shows, checks, backs up, restores and moves logs. Without
+ * arguments, it lists its commands. A node has to be stopped while the tool uses its
+ * storage.
+ */
+public final class StorageTool {
+
+	private static final String USAGE = """
+			show STORAGE       shows the owner and the logs
+			check STORAGE      also checks that all data can be read
+			backup FROM FILE   writes a backup
+			check FILE         checks a backup, and shows its logs
+			restore FILE TO    restores a backup as a new history, to an empty place
+			move FROM TO       moves the logs to an empty place, in which their history continues
+			cancel FROM        undoes an incomplete move, so that the application starts from here again
+			alone STORAGE [NAME]  if the majority is lost permanently: shows what may be missing, or creates the \
+			new cluster NAME with this node alone
+
+			STORAGE, FROM and TO:
+			  file:DIRECTORY, rocksdb:DIRECTORY, jdbc:...   the storage of one node, which must be stopped
+			  database:jdbc:...   the database of instances with omnipaxos.cluster.discovery=database
+			The user and password of a database are taken from FROM_USER, FROM_PASSWORD, TO_USER and TO_PASSWORD.
+
+			--cluster=NAME   the cluster in a 'database:', or the name that it gets in TO
+			--node=ID        the node that gets the logs of a backup or a 'database:', 1 by default
+			--replace        deletes the logs that the cluster has in the 'database:' TO
+			--memory         restores for a cluster in memory: TO only serves its first node, and keeps no vote
+			--alone          moves to a 'database:' although other nodes of the cluster may have more entries""";
+
+	private final PrintStream out;
+
+	private final Map<String, String> environment;
+
+	StorageTool(PrintStream out, Map<String, String> environment) {
+		this.out = out;
+		this.environment = environment;
+	}
+
+	/**
+	 * Runs a command. Exits with status 1 if it fails, and with 2 if there is no such
+	 * command.
+	 */
+	public static void main(String[] args) {
+		System.exit(new StorageTool(System.out, System.getenv()).run(args));
+	}
+
+	int run(String... args) {
+		try {
+			if (run(Arguments.of(args))) {
+				return 0;
+			}
+			this.out.println(USAGE);
+			return 2;
+		}
+		catch (IllegalArgumentException | StorageException ex) {
+			List<String> known = Stream.of("FROM", "TO")
+				.map((side) -> Login.of(side, this.environment).password())
+				.filter(Objects::nonNull)
+				.toList();
+			this.out.println(Passwords.in(List.of(args), known).hide(ex.getMessage()));
+			return 1;
+		}
+	}
+
+	/** Returns whether there is such a command. */
+	private boolean run(Arguments typed) {
+		if (typed.is("show", 1) || typed.is("check", 1)) {
+			show(typed);
+		}
+		else if (typed.is("backup", 2)) {
+			backup(typed);
+		}
+		else if (typed.is("restore", 2)) {
+			restore(typed);
+		}
+		else if (typed.is("move", 2)) {
+			move(typed);
+		}
+		else if (typed.is("cancel", 1)) {
+			cancel(typed);
+		}
+		else if (typed.is("alone", 1) || typed.is("alone", 2)) {
+			typed.allow();
+			new NewCluster(this.out, place(typed.get(1), "FROM")).run(typed.is("alone", 2) ? typed.get(2) : null);
+		}
+		else {
+			return false;
+		}
+		return true;
+	}
+
+	private void show(Arguments typed) {
+		if (SharedPlace.isNamedBy(typed.get(1))) {
+			typed.allow(Arguments.CLUSTER);
+			try (SharedPlace place = source(typed)) {
+				show(place);
+			}
+			return;
+		}
+		typed.allow();
+		if (!Place.isNamedBy(typed.get(1)) && new File(typed.get(1)).isFile()) {
+			Backup.check(this.out, file(typed.get(1)), new Inventory());
+		}
+		else {
+			show(place(typed.get(1), "FROM"), typed.is("check", 1));
+		}
+	}
+
+	private void backup(Arguments typed) {
+		Backup backup = new Backup(this.out, file(typed.get(2)));
+		if (SharedPlace.isNamedBy(typed.get(1))) {
+			typed.allow(Arguments.CLUSTER);
+			try (SharedPlace from = source(typed)) {
+				backup.of(from);
+			}
+		}
+		else {
+			typed.allow();
+			backup.of(place(typed.get(1), "FROM"));
+		}
+	}
+
+	private void restore(Arguments typed) {
+		if (SharedPlace.isNamedBy(typed.get(2))) {
+			typed.allow(Arguments.CLUSTER, Arguments.REPLACE);
+			Restore restore = new Restore(this.out, file(typed.get(1)));
+			try (SharedPlace to = target(typed, restore.cluster())) {
+				restore.into(to, typed.has(Arguments.REPLACE));
+			}
+		}
+		else {
+			typed.allow(Arguments.CLUSTER, Arguments.NODE, Arguments.MEMORY);
+			Place to = place(typed.get(2), "TO");
+			new Restore(this.out, file(typed.get(1))).into(to, typed.cluster(), typed.node(),
+					typed.has(Arguments.MEMORY));
+		}
+	}
+
+	private void move(Arguments typed) {
+		if (SharedPlace.isNamedBy(typed.get(1)) && SharedPlace.isNamedBy(typed.get(2))) {
+			throw new IllegalArgumentException("To move from one database to another, stop all instances, and copy"
+					+ " the tables omnipaxos_shared_* together with your own. Or move to a directory, and from there");
+		}
+		if (SharedPlace.isNamedBy(typed.get(1))) {
+			typed.allow(Arguments.CLUSTER, Arguments.NODE);
+			try (SharedPlace from = source(typed)) {
+				new MoveFromDatabase(this.out, from).run(place(typed.get(2), "TO"), typed.node());
+			}
+		}
+		else if (SharedPlace.isNamedBy(typed.get(2))) {
+			typed.allow(Arguments.CLUSTER, Arguments.REPLACE, Arguments.ALONE);
+			Place source = place(typed.get(1), "FROM");
+			try (NodeData from = source.open();
+					OpenLogs logs = OpenLogs.of(from);
+					SharedPlace to = target(typed, source.clusterOf(from.identity()))) {
+				new MoveToDatabase(this.out, from, logs, to).run(typed.has(Arguments.ALONE),
+						typed.has(Arguments.REPLACE));
+				Renaming.tell(this.out, source.clusterOf(from.identity()), to.cluster());
+			}
+		}
+		else {
+			typed.allow(Arguments.CLUSTER);
+			new Move(this.out, place(typed.get(1), "FROM"), place(typed.get(2), "TO"), typed.cluster()).run();
+		}
+	}
+
+	private void cancel(Arguments typed) {
+		if (SharedPlace.isNamedBy(typed.get(1))) {
+			typed.allow(Arguments.CLUSTER);
+			try (SharedPlace from = source(typed)) {
+				new MoveFromDatabase(this.out, from).cancel();
+			}
+		}
+		else {
+			typed.allow();
+			Move.cancel(this.out, place(typed.get(1), "FROM"));
+		}
+	}
+
+	private static Path file(String text) {
+		if (Place.isNamedBy(text) || SharedPlace.isNamedBy(text) || text.startsWith("~")) {
+			throw new IllegalArgumentException(
+					"'%s' is not the path of a backup. Use 'backup FROM FILE' or 'restore FILE TO'".formatted(text));
+		}
+		return Path.of(text);
+	}
+
+	private SharedPlace source(Arguments typed) {
+		return SharedPlace.source(typed.get(1), Login.of("FROM", this.environment), typed.cluster());
+	}
+
+	private SharedPlace target(Arguments typed, String clusterOfSource) {
+		return SharedPlace.target(typed.get(2), Login.of("TO", this.environment), typed.cluster(), clusterOfSource);
+	}
+
+	private void show(SharedPlace place) {
+		Collection<SharedLog> logs = place.existingLogs().values();
+		Inventory inventory = new Inventory();
+		new SharedSource(place.storage(), logs).writeTo(inventory);
+		this.out.printf("All logs of %s can be read%n", place);
+		logs.stream()
+			.map(SharedLog::moved)
+			.filter(Objects::nonNull)
+			.distinct()
+			.forEach((destination) -> this.out.printf("They were moved to %s%n", destination));
+		inventory.lines().forEach(this.out::println);
+	}
+
+	private Place place(String text, String side) {
+		return new Place(text, Login.of(side, this.environment));
+	}
+
+	private void show(Place place, boolean checked) {
+		try (NodeData data = place.open(); OpenLogs logs = OpenLogs.of(data)) {
+			NodeIdentity identity = data.identity();
+			this.out.printf("Cluster %s, node %s, storage %s%n", identity.cluster(), identity.node(),
+					identity.storageId());
+			MoveMark.of(identity).ifPresent((mark) -> this.out.println(mark.stage().advice()));
+			logs.storages().forEach((name, log) -> show(name, log, checked));
+		}
+	}
+
+	/** Returns the configuration of a log, and the next one if the log has ended. */
+	private static String configuration(StoredState state) {
+		ClusterConfig recorded = state.configuration();
+		Membership latest = state.lineage().latest();
+		if (latest != null
+				&& (recorded == null || latest.configuration().configurationId() > recorded.configurationId())) {
+			return latest.goesOn() ? latest.configuration().toString() : "ended for " + latest.configuration();
+		}
+		return (recorded != null) ? recorded.toString() : "never used";
+	}
+
+	private void show(String name, Storage log, boolean checked) {
+		StoredState state = log.load();
+		this.out.printf("Log %s: entries %s to %s, decided up to %s%s, %s, ballot %s%n", name, state.compactedIndex(),
+				state.acceptedIndex(), state.decidedIndex(),
+				(state.snapshot() != null)
+						? ", a snapshot of those before with %s bytes".formatted(state.snapshot().size()) : "",
+				configuration(state), state.acceptedRound());
+		if (checked) {
+			this.out.printf("Log %s: all of its %s bytes can be read%n", name, LogCheck.read(log));
+		}
+	}
+
+}

@@ -1,0 +1,69 @@
+package io.omnipaxos.storage.file;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageOp;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Two processes open a directory on a file system that grants every lock. */
+class DirectoryOwnerTests {
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void theEarlierOwnerConfirmsAndChangesNothing() throws IOException {
+		try (FileStorageFactory first = open(); Storage earlier = first.open("votes")) {
+			earlier.write(session(1));
+			try (FileStorageFactory second = openDespiteTheLock(); Storage later = second.open("votes")) {
+				assertThat(later.load().session()).isEqualTo(1);
+				later.write(session(2));
+
+				assertRefused(() -> earlier.write(session(3)));
+				assertRefused(() -> first.open("orders"));
+				assertRefused(() -> first.peersIn(1).rememberPeer(new NodeId(2), "other"));
+
+				later.write(session(4));
+			}
+		}
+		try (FileStorageFactory third = open(); Storage log = third.open("votes")) {
+			assertThat(log.load().session()).isEqualTo(4);
+		}
+	}
+
+	private static void assertRefused(ThrowingCallable write) {
+		assertThatExceptionOfType(StorageException.class).isThrownBy(write)
+			.withMessageContaining("Another process has opened");
+	}
+
+	private static List<StorageOp> session(int number) {
+		return List.of(new StorageOp.StartSession(number, ClusterConfig.of(1, 1)));
+	}
+
+	private FileStorageFactory openDespiteTheLock() throws IOException {
+		Path lock = this.directory.resolve(DirectoryLock.FILE);
+		Path hidden = Files.move(lock, this.directory.resolve("hidden"));
+		System.clearProperty("io.omnipaxos.storage.file.open:" + this.directory.toRealPath());
+		FileStorageFactory second = open();
+		Files.move(hidden, lock, StandardCopyOption.REPLACE_EXISTING);
+		return second;
+	}
+
+	private FileStorageFactory open() {
+		return new FileStorageFactory(this.directory, "kv", new NodeId(1));
+	}
+
+}

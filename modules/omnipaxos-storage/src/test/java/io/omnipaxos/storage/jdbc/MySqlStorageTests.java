@@ -1,0 +1,23 @@
+package io.omnipaxos.storage.jdbc;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.test.storage.DurableStorageContractTests;
+import org.h2.jdbcx.JdbcConnectionPool;
+
+class MySqlStorageTests extends DurableStorageContractTests {
+
+	private final JdbcConnectionPool pool = InnoDb.MYSQL.pool(InnoDb.MYSQL.newDatabase());
+
+	@Override
+	protected StorageFactory openFactory(String cluster, NodeId node) {
+		Schemas.create(this.pool, "mysql");
+		return new JdbcStorageFactory(this.pool, cluster, node);
+	}
+
+	@Override
+	protected void deleteData() {
+		this.pool.dispose();
+	}
+
+}

@@ -1,0 +1,320 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.Unwind.Why;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+
+/** One attempt of a step that runs code of the application. */
+final class Attempt {
+
+	/** A step without a timeout is stuck after this time. */
+	static final Duration OVERDUE = Duration.ofMinutes(10);
+
+	private static final Logger logger = LoggerFactory.getLogger(Attempt.class);
+
+	/** Only longer steps are worth a command that says that they run. */
+	private static final Duration LONG = Duration.ofMillis(500);
+
+	/** How long an interrupted step gets to end before its method continues. */
+	private static final Duration GRACE = Duration.ofSeconds(1);
+
+	private final Journal journal;
+
+	private final Setup setup;
+
+	private final Branch branch;
+
+	private final String name;
+
+	private final Options options;
+
+	/** Has the place of the step, and its failures so far. */
+	private final Step running;
+
+	private final String key;
+
+	private final long begun = System.nanoTime();
+
+	/** By the clock of the works, which tests can move. */
+	private final long begunAt;
+
+	private boolean announced;
+
+	private boolean overdue;
+
+	private boolean over;
+
+	/** The step was interrupted, and its result will not be used. */
+	private volatile boolean abandoned;
+
+	/** What the step has returned, by its JSON, if its type would not restore it. */
+	private final Map<String, Object> unreadable = new ConcurrentHashMap<>();
+
+	private Attempt(Journal journal, Branch branch, String name, Options options, Step running) {
+		this.journal = journal;
+		this.setup = journal.host.setup();
+		this.branch = branch;
+		this.name = name;
+		this.options = options;
+		this.running = running;
+		this.key = UUID.nameUUIDFromBytes((journal.work.key() + "/" + name).getBytes(StandardCharsets.UTF_8))
+			.toString();
+		this.begunAt = this.setup.clock.millis();
+	}
+
+	/** Returns the stored result of a step, or runs it if its time has come. */
+	static @Nullable Object step(Journal journal, String name, Type type, Options options, StepCall<?> step) {
+		Names.check(name);
+		journal.values().check(type);
+		Branch current = journal.current(name);
+		Step known = journal.enter(current, name, Kind.RUN);
+		String after = current.pass(name);
+		if (known != null && known.isDone()) {
+			return journal.read(current, type, known.text());
+		}
+		if (known != null && known.phase() == Phase.FAILED && !journal.undoing) {
+			throw new StepFailedException(name, String.valueOf(known.text()));
+		}
+		if (known != null && known.isWaiting()) {
+			throw Journal.pause(current, name);
+		}
+		journal.begin(current, name, after, known);
+		Setup setup = journal.host.setup();
+		current.check(setup.tracing.refusal(name));
+		current.check((options.transactional() && setup.transactions == null)
+				? "The step '%s' needs a transaction, but the application has no transaction manager".formatted(name)
+				: null);
+		journal.pace(current);
+		journal.countStart(current, name);
+		journal.confirm(current);
+		return new Attempt(journal, current, name, options, Step.running(after, known)).run(type, step);
+	}
+
+	/** Runs the step, and stores what has become of it. */
+	private @Nullable Object run(Type type, StepCall<?> step) {
+		String json;
+		try {
+			json = callWatched(() -> callTraced(() -> write(type, step.run(this.key))));
+		}
+		catch (Unstorable ex) {
+			// It would be the same after another attempt.
+			throw Journal.unstorable(this.branch, this.name, Objects.requireNonNull(ex.getCause()));
+		}
+		catch (Throwable ex) {
+			throw failed(ex);
+		}
+		store(Phase.DONE, json, this.running.attempts());
+		Object original = (json != null) ? this.unreadable.get(json) : null;
+		if (original != null) {
+			logger.warn("The workflow '{}' can't continue if it waits or is interrupted after '{}': {}",
+					this.journal.work.label(), ForeignText.of(this.name), Values.askForType(type));
+			return original;
+		}
+		// The same as in later runs, so that the method takes the same path.
+		return this.journal.read(this.branch, type, json);
+	}
+
+	private @Nullable String write(Type type, @Nullable Object result) {
+		try {
+			String json = this.journal.values().writeResult(type, result);
+			if (json != null && result != null && Values.needsType(json)) {
+				this.unreadable.put(json, result);
+			}
+			return json;
+		}
+		catch (RuntimeException ex) {
+			throw new Unstorable(ex);
+		}
+	}
+
+	private @Nullable String callTraced(Callable<@Nullable String> step) throws Exception {
+		Snapshot work = this.journal.work;
+		WorkTransactions transactions = this.options.transactional() ? this.setup.transactions : null;
+		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(),
+				() -> (transactions != null) ? transactions.once(work.id(), this.key, () -> callUnlessLate(step))
+						: step.call());
+	}
+
+	/** Rolls a transaction back whose step has ignored the interrupt, as JDBC does. */
+	private @Nullable String callUnlessLate(Callable<@Nullable String> step) throws Exception {
+		String json = step.call();
+		if (this.abandoned) {
+			throw new TimeoutException("The step has ended too late");
+		}
+		return json;
+	}
+
+	private @Nullable String callWatched(Callable<@Nullable String> step) throws Throwable {
+		this.branch.step = this.name;
+		this.journal.attempts.add(this);
+		try {
+			Duration timeout = this.options.timeout();
+			CompletableFuture<?> previous = this.setup.lingering.get(this.key);
+			if (previous != null && !await(previous, Objects.requireNonNullElse(timeout, GRACE))) {
+				throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
+			}
+			return (timeout != null) ? callWithin(timeout, step) : step.call();
+		}
+		finally {
+			this.branch.step = null;
+			this.journal.attempts.remove(this);
+			end();
+			// The next step must not find the flag that this one has set.
+			Thread.interrupted();
+		}
+	}
+
+	/** Uses another thread, because a step may ignore the interrupt. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private @Nullable String callWithin(Duration timeout, Callable<@Nullable String> step) throws Throwable {
+		CompletableFuture<@Nullable String> result = new CompletableFuture<>();
+		Branch own = new Branch(null, null);
+		own.step = this.name;
+		Thread thread = start(own, step, result);
+		long started = System.nanoTime();
+		await(this.journal.undoing ? result : CompletableFuture.anyOf(result, this.journal.cancelled), timeout);
+		if (result.isDone()) {
+			this.branch.left = own.left;
+			try {
+				return result.get();
+			}
+			catch (ExecutionException ex) {
+				throw Objects.requireNonNull(ex.getCause());
+			}
+		}
+		TimeoutException late = new TimeoutException("The step has not ended within " + timeout);
+		late.setStackTrace(thread.getStackTrace());
+		this.setup.lingering.put(this.key, result);
+		result.whenComplete((json, failure) -> this.setup.lingering.remove(this.key, result));
+		this.abandoned = true;
+		thread.interrupt();
+		Duration rest = timeout.minusNanos(System.nanoTime() - started);
+		await(result, (rest.compareTo(GRACE) > 0) ? rest : GRACE);
+		throw this.journal.isCancelling() ? this.branch.leave(Why.CANCELLED, "the workflow was cancelled") : late;
+	}
+
+	private Thread start(Branch own, Callable<@Nullable String> step, CompletableFuture<@Nullable String> result) {
+		Map<String, String> context = MDC.getCopyOfContextMap();
+		return this.setup.threads.startHelper(() -> {
+			this.journal.use(own);
+			try {
+				MDC.setContextMap((context != null) ? context : Map.of());
+				result.complete(step.call());
+			}
+			catch (Throwable ex) {
+				result.completeExceptionally(ex);
+			}
+		});
+	}
+
+	/**
+	 * Returns whether a future has completed in time. An interrupt does not end the wait.
+	 */
+	private static boolean await(CompletableFuture<?> future, Duration patience) {
+		return future.handle((result, failure) -> true)
+			.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
+			.join();
+	}
+
+	/** Leaves the run, unless this was the last attempt. */
+	private StepFailedException failed(Throwable thrown) {
+		if (this.branch.left != null) {
+			throw this.branch.left;
+		}
+		this.branch.check(this.journal.misuse);
+		int attempt = this.running.attempts() + 1;
+		// The application may have closed what the step needs.
+		if (this.journal.host.isClosing() && !this.options.isFatal(thrown)) {
+			throw this.branch.leave(Why.PAUSED, "this node stops");
+		}
+		Failure failure = Failure.of(thrown);
+		logger.warn("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
+				this.journal.work.label(), attempt, ForeignText.of(failure.reason()), isNew(failure) ? thrown : null);
+		if (!this.options.isLast(attempt, thrown)) {
+			this.journal.store(this.branch, this.name,
+					Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses()));
+			throw Journal.pause(this.branch, this.name);
+		}
+		store(Phase.FAILED, failure.text(), attempt);
+		return new StepFailedException(this.name, failure.text());
+	}
+
+	/**
+	 * In an outage, the stacks of all attempts would fill the log. Numbers often differ.
+	 */
+	private boolean isNew(Failure failure) {
+		String before = this.running.text();
+		return before == null || !before.replaceAll("\\d", "").equals(failure.reason().replaceAll("\\d", ""));
+	}
+
+	private void store(Phase phase, @Nullable String text, int failures) {
+		long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun);
+		this.journal.store(this.branch, this.name,
+				new Step(Kind.RUN, phase, this.running.after(), text, failures, 0, millis));
+	}
+
+	/** Nothing is reported after this, so that no report overtakes the result. */
+	private synchronized void end() {
+		this.over = true;
+	}
+
+	boolean hasTimeout() {
+		return this.options.timeout() != null;
+	}
+
+	/**
+	 * Tells the cluster that this takes long.
+	 * @param upgraded whether a {@link NewerCommand} may be submitted
+	 * @param cluster submits a command without waiting
+	 */
+	synchronized void report(boolean upgraded, Consumer<Command<WorkTable, ?>> cluster) {
+		if (this.over || System.nanoTime() - this.begun < LONG.toNanos()) {
+			return;
+		}
+		// After a crash the start was counted, which storing the step would undo.
+		if (!this.announced && this.journal.work.starts() == null) {
+			this.announced = true;
+			cluster.accept(this.journal.storing(this.name, this.running));
+		}
+		if (!this.overdue && upgraded && !hasTimeout()
+				&& this.setup.clock.millis() - this.begunAt > OVERDUE.toMillis()) {
+			this.overdue = true;
+			logger.warn(
+					"The step '{}' of the workflow '{}' has been running for more than {} minutes. Give it a timeout",
+					ForeignText.of(this.name), this.journal.work.label(), OVERDUE.toMinutes());
+			cluster.accept(new NewerCommand.Overdue(this.journal.work.id(), this.journal.turn, this.name));
+		}
+	}
+
+	/** The step has returned what can't be stored. Its transaction is rolled back. */
+	private static final class Unstorable extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		Unstorable(RuntimeException cause) {
+			super(cause);
+		}
+
+	}
+
+}

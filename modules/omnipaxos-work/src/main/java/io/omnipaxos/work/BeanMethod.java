@@ -1,0 +1,149 @@
+package io.omnipaxos.work;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.omnipaxos.work.NewerCommand.Limit;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.TypeFactory;
+
+/**
+ * A method with {@link Durable @Durable} of a bean.
+ *
+ * @param name name under which its work is stored
+ * @param type class of the bean, without proxies
+ * @param code checksum of its release, or zero if that is not known
+ */
+record BeanMethod(String name, Class<?> type, Object bean, Method method, long code) {
+
+	/**
+	 * Creates one, after a check.
+	 * @throws IllegalArgumentException if the method can't be used, and why
+	 */
+	static BeanMethod of(Object bean, Class<?> type, Method method, Values values) {
+		Class<?>[] parameters = method.getParameterTypes();
+		if (parameters.length != 2 || parameters[1] != Steps.class) {
+			throw new IllegalArgumentException(
+					"%s must have two parameters: its argument, and Steps".formatted(method));
+		}
+		if (!method.trySetAccessible()) {
+			throw new IllegalArgumentException("%s must be public".formatted(method));
+		}
+		BeanMethod found = new BeanMethod(name(type, method), type, bean, method, Release.of(type));
+		try {
+			values.check(found.argumentType());
+			values.check(found.resultType());
+			if (found.limit().atOnce() < 0 || found.limit().perSecond() < 0) {
+				throw new IllegalArgumentException("The limits of @Durable can't be negative");
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("%s: %s".formatted(method, ex.getMessage()), ex);
+		}
+		return found;
+	}
+
+	private static Optional<Durable> annotation(Class<?> type, Method method) {
+		return supertypes(type).flatMap((one) -> Arrays.stream(one.getDeclaredMethods()))
+			.filter((one) -> one.getName().equals(method.getName())
+					&& Arrays.equals(one.getParameterTypes(), method.getParameterTypes()))
+			.flatMap((one) -> Stream.ofNullable(one.getAnnotation(Durable.class)))
+			.findFirst();
+	}
+
+	/** Returns the command that sets its limits. */
+	Limit limit() {
+		return annotation(this.type, this.method)
+			.map((durable) -> new Limit(this.name, durable.atOnce(), durable.perSecond()))
+			.orElseGet(() -> new Limit(this.name, 0, 0));
+	}
+
+	private static String name(Class<?> type, Method method) {
+		String name = annotation(type, method).map(Durable::name).orElse("");
+		if (!name.isEmpty()) {
+			return name;
+		}
+		String simple = type.getSimpleName();
+		if (simple.isEmpty()) {
+			throw new IllegalArgumentException(
+					"%s needs a name, because its class has none: set it with @Durable".formatted(method));
+		}
+		return Character.toLowerCase(simple.charAt(0)) + simple.substring(1) + "." + method.getName();
+	}
+
+	/** Returns a class, and after it the classes and interfaces that it extends. */
+	private static Stream<Class<?>> supertypes(Class<?> type) {
+		return Stream.concat(Stream.of(type),
+				Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
+					.flatMap(BeanMethod::supertypes));
+	}
+
+	/** Returns whether the method can be referred to by a class. */
+	boolean isOf(String type) {
+		return supertypes(this.type).anyMatch((known) -> known.getName().equals(type));
+	}
+
+	/**
+	 * Returns whether a reference names this method, and not another one with its name.
+	 * It may name a generic one that this one overrides.
+	 */
+	boolean isNamed(String name, String signature) {
+		String parameters = signature.substring(0, signature.indexOf(')'));
+		return this.method.getName().equals(name) && Arrays.stream(this.method.getDeclaringClass().getDeclaredMethods())
+			.filter((one) -> one.equals(this.method) || (one.isBridge() && one.getName().equals(name)))
+			.anyMatch((one) -> MethodType.methodType(void.class, one.getParameterTypes())
+				.descriptorString()
+				.startsWith(parameters + ")"));
+	}
+
+	Type argumentType() {
+		return resolve(this.method.getGenericParameterTypes()[0]);
+	}
+
+	/** Returns an argument as JSON. */
+	String argument(Values values, Object argument) {
+		return Objects.requireNonNull(
+				values.write(argumentType(), Objects.requireNonNull(argument, "A workflow needs an argument")));
+	}
+
+	/**
+	 * Returns the type of a result that a caller expects: the elements of a list, for
+	 * example.
+	 */
+	Type exact(Class<?> expected) {
+		return (this.method.getReturnType() == expected) ? resultType() : expected;
+	}
+
+	Type resultType() {
+		return resolve(this.method.getGenericReturnType());
+	}
+
+	/** Returns what a type is for this bean, if the method belongs to a generic class. */
+	private Type resolve(Type declared) {
+		if (declared instanceof Class<?>) {
+			return declared;
+		}
+		TypeFactory types = JsonMapper.shared().getTypeFactory();
+		JavaType owner = types.constructType(this.bean.getClass()).findSuperType(this.method.getDeclaringClass());
+		JavaType type = types.resolveMemberType(declared, owner.getBindings());
+		return type.hasGenericTypes() ? type : type.getRawClass();
+	}
+
+	@Nullable Object call(@Nullable Object argument, Steps steps) throws Throwable {
+		try {
+			return this.method.invoke(this.bean, argument, steps);
+		}
+		catch (InvocationTargetException ex) {
+			throw Objects.requireNonNullElse(ex.getCause(), ex);
+		}
+	}
+
+}

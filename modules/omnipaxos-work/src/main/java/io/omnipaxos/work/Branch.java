@@ -1,0 +1,59 @@
+package io.omnipaxos.work;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/** A sequence of steps in a run: that of the method, or one of {@link Steps#all}. */
+final class Branch {
+
+	/** Place of the next step, or {@code null} if the order does not matter. */
+	@Nullable String last;
+
+	/** Set when the branch has to end. The method may have caught it. */
+	@Nullable Unwind left;
+
+	/** Name of the step that is running. */
+	@Nullable String step;
+
+	/** The call of {@link Steps#all} that it belongs to, if any. */
+	final @Nullable Fork fork;
+
+	Branch(@Nullable String last, @Nullable Fork fork) {
+		this.last = last;
+		this.fork = fork;
+	}
+
+	/** Moves past a step, and returns the place of that step. */
+	@Nullable String pass(String name) {
+		String place = this.last;
+		this.last = name;
+		return place;
+	}
+
+	/** Returns this branch, and after it those in which it was started. */
+	Stream<Branch> lineage() {
+		return Stream.iterate(this, Objects::nonNull, (one) -> (one.fork != null) ? one.fork.parent() : null);
+	}
+
+	/** Returns whether the steps of two branches may come in any order. */
+	boolean isConcurrentWith(Branch other) {
+		return lineage().anyMatch((own) -> own.fork != null
+				&& other.lineage().anyMatch((one) -> own.fork.equals(one.fork) && !one.equals(own)));
+	}
+
+	/** Ends the run if something is wrong. */
+	void check(@Nullable String wrong) {
+		if (wrong != null) {
+			throw leave(Unwind.Why.FAILED, wrong);
+		}
+	}
+
+	Unwind leave(Unwind.Why why, String message) {
+		Unwind leaving = new Unwind(why, message);
+		this.left = leaving;
+		return leaving;
+	}
+
+}

@@ -1,0 +1,88 @@
+package io.omnipaxos.work;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import io.omnipaxos.node.state.Replicated;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the calls that this node makes for a work in their order, so that callers need
+ * not wait for each of them. Thread-safe.
+ */
+final class Calls {
+
+	private final Replicated<WorkTable> table;
+
+	private final Setup setup;
+
+	/** The last change of each work that is in progress. */
+	private final Map<String, CompletableFuture<?>> last = new ConcurrentHashMap<>();
+
+	Calls(Replicated<WorkTable> table, Setup setup) {
+		this.table = table;
+		this.setup = setup;
+	}
+
+	/** Has later calls wait for a change that is in progress. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void add(String id, CompletableFuture<?> change) {
+		this.last.put(id, change);
+		change.whenComplete((result, failure) -> this.last.remove(id, change));
+	}
+
+	/** Makes a change after the previous one, and before later calls. */
+	<R extends @Nullable Object> CompletableFuture<R> change(String id, Supplier<CompletableFuture<R>> change) {
+		CompletableFuture<Void> over = new CompletableFuture<>();
+		CompletableFuture<?> before = this.last.put(id, over);
+		// Not on the same thread, as thousands may wait, and fail one after the other.
+		CompletableFuture<?> turn = (before != null)
+				? before.handleAsync((result, failure) -> id, this.setup.threads.callbacks())
+				: CompletableFuture.completedFuture(id);
+		return turn.thenCompose((now) -> change.get()).whenComplete((result, failure) -> {
+			this.last.remove(id, over);
+			over.complete(null);
+		});
+	}
+
+	/** Asks after the previous change. */
+	<R extends @Nullable Object> CompletableFuture<R> after(String id, Supplier<CompletableFuture<R>> question) {
+		CompletableFuture<?> before = this.last.get(id);
+		return (before != null) ? before.handle((result, failure) -> id).thenCompose((over) -> question.get())
+				: question.get();
+	}
+
+	/** Runs a query that sees all commands that were confirmed before. */
+	<R extends @Nullable Object> CompletableFuture<R> read(Function<Reports, R> query) {
+		return this.table.read((works) -> query.apply(new Reports(works, this.setup.clock.millis())));
+	}
+
+	<R extends @Nullable Object> CompletableFuture<R> readLocal(Function<Reports, R> query) {
+		return this.table.readLocal((works) -> query.apply(new Reports(works, this.setup.clock.millis())));
+	}
+
+	/**
+	 * Replaces the refusal of a command by a result, if the work is in some condition.
+	 */
+	<R extends @Nullable Object> CompletableFuture<R> unlessRefused(CompletableFuture<R> command, String id,
+			Predicate<Work> condition, R result) {
+		return command.exceptionallyCompose((failure) -> {
+			Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+			return !(cause instanceof WorkRefusedException) ? command
+					: readLocal((reports) -> reports.find(id).filter(condition).isPresent())
+						.thenCompose((met) -> met ? CompletableFuture.completedFuture(result) : command);
+		});
+	}
+
+	/** Returns a future whose callbacks may wait. */
+	<R extends @Nullable Object> CompletableFuture<R> forCaller(CompletableFuture<R> answer) {
+		return answer.whenCompleteAsync((result, failure) -> {
+		}, this.setup.threads.callbacks());
+	}
+
+}

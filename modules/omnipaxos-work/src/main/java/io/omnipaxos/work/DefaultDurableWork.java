@@ -1,0 +1,219 @@
+package io.omnipaxos.work;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.NewerCommand.Expire;
+import io.omnipaxos.work.WorkCommand.Cancel;
+import io.omnipaxos.work.WorkCommand.Retry;
+import io.omnipaxos.work.WorkCommand.Start;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the table of the works. */
+final class DefaultDurableWork implements DurableWork {
+
+	private static final Logger logger = LoggerFactory.getLogger(DefaultDurableWork.class);
+
+	/** An entry has less than this besides its command. */
+	private static final int ENTRY_OVERHEAD = 128;
+
+	private static final int RETRIES_AT_ONCE = 100;
+
+	private final Replicated<WorkTable> table;
+
+	private final Setup setup;
+
+	private final int maxEntryBytes;
+
+	private final Calls calls;
+
+	private final Deliveries deliveries;
+
+	private final Results results;
+
+	DefaultDurableWork(Replicated<WorkTable> table, Setup setup, int maxEntryBytes) {
+		this.table = table;
+		this.setup = setup;
+		this.maxEntryBytes = maxEntryBytes;
+		this.calls = new Calls(table, setup);
+		this.deliveries = new Deliveries(table, setup, this.calls);
+		this.results = new Results(setup, this.calls);
+	}
+
+	Results results() {
+		return this.results;
+	}
+
+	@Override
+	public <B, A> CompletableFuture<Boolean> start(String id, DurableMethod<B, A> method, A argument) {
+		return start(id, this.setup.method(method), argument);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> start(String id, String method, Object argument) {
+		return start(id, this.setup.method(method), argument);
+	}
+
+	private CompletableFuture<Boolean> start(String id, BeanMethod method, Object argument) {
+		Names.checkId(id);
+		String json = method.argument(this.setup.values, argument);
+		Map<String, String> trace = this.setup.tracing.start(id, method.name());
+		Start start = new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
+		WorkTransactions transactions = this.setup.transactions;
+		return this.calls
+			.forCaller((transactions != null && transactions.isActive()) ? defer(transactions, start) : submit(start));
+	}
+
+	/** The result does not wait for the commit, because the caller may wait for it. */
+	private CompletableFuture<Boolean> defer(WorkTransactions transactions, Start start) {
+		String text = Objects.requireNonNull(Values.DEFAULT.write(Start.class, start));
+		int bytes = text.getBytes(StandardCharsets.UTF_8).length + ENTRY_OVERHEAD;
+		if (bytes > this.maxEntryBytes || start.argument().length() > Limits.DEFAULT.length()) {
+			throw new IllegalArgumentException(
+					"The argument takes %s bytes, which is too many for a workflow. Store it elsewhere, and pass its name"
+						.formatted(bytes));
+		}
+		transactions.defer(text, (passed) -> this.calls.add(start.id(), passed));
+		return this.calls.after(start.id(), () -> this.calls.read((reports) -> {
+			reports.find(start.id()).ifPresent(start::checkMethod);
+			return reports.find(start.id()).isEmpty();
+		}));
+	}
+
+	/** Submits a start whose transaction has committed. */
+	CompletableFuture<Void> startCommitted(String text) {
+		Start start = (Start) Objects.requireNonNull(Values.DEFAULT.read(Start.class, text));
+		if (!this.setup.methods.containsKey(start.method())) {
+			return CompletableFuture.failedFuture(new WorkRefusedException(
+					("The start of '%s' is left to a node that has the method %s. If it belongs to another application,"
+							+ " give each its own 'omnipaxos.cluster.name'")
+						.formatted(ForeignText.of(start.id()), start.method())));
+		}
+		return this.calls
+			.forCaller(this.calls.unlessRefused(submit(start).thenApply((isNew) -> true), start.id(), (known) -> true,
+					false))
+			.thenAccept((accepted) -> {
+				if (!accepted) {
+					logger.error(
+							"A transaction has committed the start of {} with the id '{}', which a workflow of"
+									+ " another method has. It is not started",
+							start.method(), ForeignText.of(start.id()));
+				}
+			});
+	}
+
+	private CompletableFuture<Boolean> submit(Start start) {
+		String id = start.id();
+		CompletableFuture<Boolean> first = this.table.submit(start);
+		CompletableFuture<Boolean> started = first.handle((isNew, failure) -> Boolean.TRUE.equals(isNew))
+			.thenCompose((isNew) -> isNew ? first : isExpired(id).thenCompose((expired) -> expired
+					? this.table.submit(new Expire(id)).thenCompose((gone) -> this.table.submit(start)) : first));
+		this.calls.add(id, started);
+		return started;
+	}
+
+	/** If that can't be read, the caller gets the result of its command. */
+	private CompletableFuture<Boolean> isExpired(String id) {
+		return this.table.readLocal((works) -> works.isExpired(id, this.setup.clock.millis()) && works.isUpgraded())
+			.handle((expired, failure) -> Boolean.TRUE.equals(expired));
+	}
+
+	@Override
+	public CompletableFuture<Boolean> answer(String id, String name, Object value) {
+		Names.check(name);
+		String json = this.setup.values.write(Objects.requireNonNull(value, "An answer can't be null"));
+		return this.calls
+			.forCaller(this.calls.change(id, () -> this.deliveries.answer(id, name, json, Values.typeOf(value))));
+	}
+
+	@Override
+	public CompletableFuture<Boolean> send(String id, String name, Object value, String messageId) {
+		Names.check(name);
+		Objects.requireNonNull(messageId, "A message needs an id");
+		String json = this.setup.values.write(Objects.requireNonNull(value, "A message can't be null"));
+		return this.calls.forCaller(this.calls.change(id, () -> this.deliveries.send(id, name, json, messageId)));
+	}
+
+	@Override
+	public <R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type) {
+		return this.results.of(id, type);
+	}
+
+	@Override
+	@SuppressWarnings("NullAway")
+	public CompletableFuture<Void> retry(String id) {
+		return this.calls.forCaller(this.calls.change(id,
+				() -> this.calls.unlessRefused(this.table.submit(new Retry(id)), id, Work::hasEnded, null)));
+	}
+
+	@Override
+	public CompletableFuture<Integer> retry(WorkFilter filter) {
+		List<WorkFilter> filters = (filter.state() != null) ? List.of(filter)
+				: Stream.of(State.FAILED, State.STUCK).map(filter::inState).toList();
+		if (filter.state() != null && !Set.of(State.FAILED, State.STUCK, State.WAITING).contains(filter.state())) {
+			throw new IllegalArgumentException(
+					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
+		}
+		return this.calls.forCaller(this.calls
+			.read((reports) -> filters.stream().flatMap(reports::ids).filter((id) -> !reports.isGivenUp(id)).toList())
+			.thenCompose(this::retryAll));
+	}
+
+	private CompletableFuture<Integer> retryAll(List<String> ids) {
+		CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+		for (int next = 0; next < ids.size(); next += RETRIES_AT_ONCE) {
+			List<String> part = ids.subList(next, Math.min(next + RETRIES_AT_ONCE, ids.size()));
+			done = done.thenCompose((before) -> CompletableFuture
+				.allOf(part.stream().map(this::retry).toArray(CompletableFuture<?>[]::new)));
+		}
+		return done.thenApply((all) -> ids.size());
+	}
+
+	@Override
+	public CompletableFuture<Void> cancel(String id) {
+		return this.calls.forCaller(this.calls.change(id, () -> this.table.submit(new Cancel(id))
+			.thenRun(() -> Optional.ofNullable(this.setup.runs.get(id)).ifPresent(Journal::cancel))));
+	}
+
+	@Override
+	public CompletableFuture<Optional<WorkStatus>> status(String id) {
+		return this.calls.forCaller(this.calls.after(id,
+				() -> this.calls.read((reports) -> reports.find(id).map((work) -> reports.status(id)))));
+	}
+
+	@Override
+	public CompletableFuture<List<StepStatus>> steps(String id) {
+		return this.calls.forCaller(this.calls.after(id, () -> this.calls.read((reports) -> reports.steps(id))));
+	}
+
+	@Override
+	public CompletableFuture<List<WorkStatus>> list(State state, int most) {
+		return this.calls.forCaller(this.calls.readLocal((reports) -> reports.list(state, most)));
+	}
+
+	@Override
+	public CompletableFuture<List<WorkStatus>> list(WorkFilter filter, @Nullable String after, int most) {
+		if (most < 1) {
+			throw new IllegalArgumentException("A page has at least one workflow, and not " + most);
+		}
+		return this.calls.forCaller(
+				this.calls.readLocal((reports) -> reports.page(filter, Objects.requireNonNullElse(after, ""), most)));
+	}
+
+	@Override
+	public CompletableFuture<Map<State, Integer>> count() {
+		return this.calls.forCaller(this.calls.readLocal(Reports::count));
+	}
+
+}

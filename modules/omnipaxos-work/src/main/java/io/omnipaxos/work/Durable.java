@@ -1,0 +1,54 @@
+package io.omnipaxos.work;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a method whose steps are remembered: if its node stops, another one continues
+ * with the next step. The method has two parameters, an argument and its {@link Steps}:
+ * <pre class="code">
+ * &#64;Durable
+ * Receipt fulfil(Order order, Steps steps) {
+ * 	String payment = steps.run("pay", String.class, (key) -> this.bank.pay(order.price(), key));
+ * 	steps.sleep("cool off", Duration.ofDays(2));
+ * 	return steps.run("ship", Receipt.class, (key) -> this.warehouse.ship(order, payment, key));
+ * }
+ * </pre>
+ * <p>
+ * Start it with {@link DurableWork#start}, and don't call it. It runs again from the top
+ * whenever it continues, and gets the stored results of its steps. <b>So whatever changes
+ * something, or can differ the next time, belongs into a step.</b> A step that was
+ * interrupted by a crash runs again, with the same key.
+ *
+ * @since 0.1.0
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+public @interface Durable {
+
+	/**
+	 * Name under which its workflows are stored. It must not change. By default it is
+	 * made of the names of the class and the method: {@code orders.fulfil} for
+	 * {@code fulfil} in {@code Orders}. To rename one of them, set the previous name
+	 * here.
+	 */
+	String name() default "";
+
+	/**
+	 * How many workflows of this method run at the same time in the whole cluster, or
+	 * zero for any number. Those that wait, or are being undone, don't count.
+	 */
+	int atOnce() default 0;
+
+	/**
+	 * How many workflows of this method start or continue within a second in the whole
+	 * cluster, or zero for any number. One that continues after a wait or a failed
+	 * attempt counts again.
+	 */
+	int perSecond() default 0;
+
+}

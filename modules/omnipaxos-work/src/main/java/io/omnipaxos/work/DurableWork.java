@@ -1,0 +1,144 @@
+package io.omnipaxos.work;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts methods with {@link Durable @Durable}, and takes part in their workflows from
+ * outside: <pre class="code">
+ * work.start("order-17", Orders::fulfil, order);
+ * work.answer("order-17", "approval", true);
+ * work.result("order-17", Receipt.class).thenAccept(this::send);
+ * </pre>
+ * <p>
+ * Each method works on any node. Futures fail with a {@link WorkRefusedException} if the
+ * call is not possible, and otherwise as those of
+ * {@link io.omnipaxos.node.state.Replicated#submit} do: repeat the call then. They
+ * complete on threads where callbacks may wait.
+ *
+ * @since 0.1.0
+ */
+public interface DurableWork {
+
+	/**
+	 * Starts a workflow, once for each id: if there is one, nothing happens.
+	 * <p>
+	 * In a transaction of Spring, the workflow starts if, and only if, that commits. The
+	 * future does not wait for the commit then, and tells whether the id was free.
+	 * @param id id of the workflow, of 1 to 200 characters
+	 * @param method reference to a method of a bean, such as {@code Orders::fulfil}
+	 * @param argument argument of the method
+	 * @return future that completes once the cluster has stored the workflow, with
+	 * whether this call has started it. If not, it keeps the argument that it has
+	 */
+	<B, A> CompletableFuture<Boolean> start(String id, DurableMethod<B, A> method, A argument);
+
+	/**
+	 * Starts a workflow by the name of its method, such as {@code orders.fulfil}: for
+	 * languages without references to methods.
+	 */
+	CompletableFuture<Boolean> start(String id, String method, Object argument);
+
+	/**
+	 * Answers what a workflow {@linkplain Steps#await awaits}, or will await. The first
+	 * answer counts.
+	 * @param id id of the workflow
+	 * @param name name of the answer
+	 * @param value answer, of the class that the workflow awaits, or its JSON as a
+	 * {@code JsonNode}
+	 * @return future of whether the workflow has this answer, which a repetition gets
+	 * also after the workflow has ended. It is false if it has another one, no longer
+	 * waits, or waits for another type. An early answer is only checked if the class of
+	 * the method has the call, with a constant name and class
+	 */
+	CompletableFuture<Boolean> answer(String id, String name, Object value);
+
+	/**
+	 * Sends a message, which the workflow takes with {@link Steps#next}, in the order in
+	 * which they were sent.
+	 * @param id id of the workflow
+	 * @param name name of the message
+	 * @param value message, of the class that the workflow expects
+	 * @param messageId tells a repetition of this call, which has the same result, from
+	 * another message
+	 * @return future of whether the message was stored. It is false if the workflow has
+	 * ended, is being undone, or waits for another type
+	 */
+	default CompletableFuture<Boolean> send(String id, String name, Object value, String messageId) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the result of a workflow.
+	 * @param type class of the result
+	 * @return future that completes when the workflow is done; fails with a
+	 * {@link WorkFailedException} when it fails or is cancelled
+	 */
+	<R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type);
+
+	/**
+	 * Retries a workflow that failed, with all its failed steps, or one that waits for
+	 * its next attempt. Nothing happens if it runs or has ended.
+	 */
+	CompletableFuture<Void> retry(String id);
+
+	/**
+	 * Retries many workflows, but no failed child whose parent continues without it.
+	 * @param filter selects them; without a state, among those that have failed or are
+	 * stuck
+	 * @return future of their number
+	 */
+	default CompletableFuture<Integer> retry(WorkFilter filter) {
+		throw unsupported();
+	}
+
+	/**
+	 * Cancels a workflow. No further step begins. One that is running ends first, and is
+	 * interrupted if it has a timeout. Then its children are undone, and the steps that
+	 * the method has added with {@link Steps#onCancel} run, the last one first.
+	 * @return future that completes once this is decided
+	 */
+	CompletableFuture<Void> cancel(String id);
+
+	/** Returns the status of a workflow, or nothing if it is not known, or no longer. */
+	CompletableFuture<Optional<WorkStatus>> status(String id);
+
+	/**
+	 * Returns the steps of a workflow, in the order of their times. Those of one that has
+	 * ended are only kept for a while, in the memory of this node.
+	 */
+	default CompletableFuture<List<StepStatus>> steps(String id) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns some of the workflows in a state, as far as this node knows.
+	 * @param most how many at most
+	 */
+	CompletableFuture<List<WorkStatus>> list(State state, int most);
+
+	/**
+	 * Returns a page of workflows in the order of their ids, as far as this node knows.
+	 * @param after last id of the previous page, or {@code null} for the first page
+	 * @param most how many at most
+	 */
+	default CompletableFuture<List<WorkStatus>> list(WorkFilter filter, @Nullable String after, int most) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns how many workflows are running, waiting, stuck and failed, as far as this
+	 * node knows.
+	 */
+	CompletableFuture<Map<State, Integer>> count();
+
+	private UnsupportedOperationException unsupported() {
+		return new UnsupportedOperationException("%s was written for an earlier release".formatted(getClass()));
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.omnipaxos.work;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.WorkCommand.Leave;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the workers whose process has certainly ended, before their leases do. That
+ * only saves time: where it is not known, as without connections between the nodes, their
+ * locks decide.
+ */
+final class EndedWorkers {
+
+	private static final Logger logger = LoggerFactory.getLogger(EndedWorkers.class);
+
+	private final OmniPaxosNode node;
+
+	private final Replicated<WorkTable> table;
+
+	private final Executor threads;
+
+	/** Whether this process has taken part before. */
+	private volatile boolean joined;
+
+	private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+	EndedWorkers(OmniPaxosNode node, Replicated<WorkTable> table, Executor threads) {
+		this.node = node;
+		this.table = table;
+		this.threads = threads;
+	}
+
+	NodeId self() {
+		return this.node.config().server().pid();
+	}
+
+	/**
+	 * Removes those of the previous processes of this node. Only at the first start, or
+	 * two processes with one node ID would keep removing each other.
+	 * @param own number of the worker that has just joined
+	 */
+	void removePrevious(long own) {
+		if (!this.joined) {
+			this.joined = true;
+			this.last = leave(this.table.readLocal(
+					(works) -> find(works.workers(), self()::equals).stream().filter((other) -> other < own).toList()));
+		}
+	}
+
+	/**
+	 * Removes those of nodes that refuse connections. Only the leader does so: a node
+	 * that it can't reach could not store its steps.
+	 * @param workers as they were before this call, so that none of a later process is
+	 * among them
+	 */
+	void removeRefusing(Map<Long, Worker> workers) {
+		if (this.last.isDone() && workers.size() > 1 && this.table.log().isLeader()) {
+			this.last = leave(CompletableFuture.supplyAsync(
+					() -> find(workers, (other) -> !other.equals(self()) && this.node.transport().hasEnded(other)),
+					this.threads));
+		}
+	}
+
+	private static List<Long> find(Map<Long, Worker> workers, Predicate<NodeId> ended) {
+		return workers.entrySet()
+			.stream()
+			.filter((worker) -> worker.getValue().node().filter(ended).isPresent())
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private CompletableFuture<?> leave(CompletableFuture<List<Long>> workers) {
+		return workers
+			.thenCompose((ended) -> CompletableFuture
+				.allOf(ended.stream().map(Leave::new).map(this.table::submit).toArray(CompletableFuture<?>[]::new)))
+			.whenComplete((nothing, failure) -> {
+				if (failure != null) {
+					logger.debug("Workflows of processes that have ended continue after their leases", failure);
+				}
+			});
+	}
+
+}

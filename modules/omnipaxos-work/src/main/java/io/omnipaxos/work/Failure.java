@@ -1,0 +1,70 @@
+package io.omnipaxos.work;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * What is stored of an exception.
+ *
+ * @param reason its class and message, and those of its root cause
+ * @param classes names of its class, the classes of its causes, and their superclasses
+ */
+record Failure(String reason, List<String> classes) {
+
+	/** The classes are the last line of the text. The previous release stores none. */
+	private static final String CLASSES = "\nClasses: ";
+
+	private static final int MAX_MESSAGE = 700;
+
+	/** Causes may form a circle. */
+	private static final int MAX_CAUSES = 20;
+
+	static Failure of(Throwable thrown) {
+		List<Throwable> causes = causes(thrown).toList();
+		String reason = cut(thrown);
+		Throwable root = causes.get(causes.size() - 1);
+		if (!reason.contains(cut(root))) {
+			reason += "; caused by " + cut(root);
+		}
+		List<String> classes = new ArrayList<>();
+		for (Throwable cause : causes) {
+			for (Class<?> type = cause.getClass(); type != Object.class; type = type.getSuperclass()) {
+				classes.add(type.getName());
+			}
+			if (cause instanceof StepFailedException step) {
+				classes.addAll(step.classes());
+			}
+		}
+		return new Failure(reason, classes.stream().distinct().toList());
+	}
+
+	/** Returns an exception, and after it its causes. */
+	static Stream<Throwable> causes(Throwable thrown) {
+		return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+	}
+
+	private static String cut(Throwable thrown) {
+		String text = thrown.toString();
+		if (text.length() <= MAX_MESSAGE) {
+			return text;
+		}
+		return text.substring(0, MAX_MESSAGE - (Character.isLowSurrogate(text.charAt(MAX_MESSAGE)) ? 1 : 0));
+	}
+
+	static Failure parse(String text) {
+		int line = text.lastIndexOf(CLASSES);
+		if (line >= 0) {
+			return new Failure(text.substring(0, line), List.of(text.substring(line + CLASSES.length()).split(" ")));
+		}
+		String first = text.split(": ", 2)[0];
+		return new Failure(text, first.contains(" ") ? List.of() : List.of(first));
+	}
+
+	/** Returns the stored form. */
+	String text() {
+		return this.reason + CLASSES + String.join(" ", this.classes);
+	}
+
+}

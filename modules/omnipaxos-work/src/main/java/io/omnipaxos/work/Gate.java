@@ -1,0 +1,71 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.omnipaxos.node.state.Applied;
+
+/**
+ * The limits of a method, and the works that wait for them. No clock decides about the
+ * rate: each admission counts until a command that is scheduled a second later.
+ */
+final class Gate {
+
+	/** How many works may run at once, or zero for any number. */
+	int atOnce;
+
+	/** How many works may be admitted in a second, or zero for any number. */
+	int perSecond;
+
+	/** Admissions in the last second. */
+	int recent;
+
+	/** Works that were admitted, and have neither ended nor paused since. */
+	final Set<String> running = new HashSet<>();
+
+	final Set<String> queue = new LinkedHashSet<>();
+
+	/**
+	 * Returns whether a work may run, and queues it otherwise.
+	 * @param cancelling a work can be undone although all places are taken
+	 */
+	boolean passes(String id, boolean cancelling) {
+		boolean passes = cancelling || this.running.contains(id);
+		if (passes) {
+			this.queue.remove(id);
+		}
+		else {
+			this.queue.add(id);
+		}
+		return passes;
+	}
+
+	void leave(String id) {
+		this.running.remove(id);
+		this.queue.remove(id);
+	}
+
+	/** Returns the queued works that may run now. */
+	List<String> admit(String method, Applied at) {
+		List<String> admitted = new ArrayList<>();
+		Iterator<String> queued = this.queue.iterator();
+		while (queued.hasNext() && (this.atOnce == 0 || this.running.size() < this.atOnce)
+				&& (this.perSecond == 0 || this.recent + admitted.size() < this.perSecond)) {
+			String id = queued.next();
+			queued.remove();
+			this.running.add(id);
+			admitted.add(id);
+		}
+		if (this.perSecond > 0 && !admitted.isEmpty()) {
+			this.recent += admitted.size();
+			at.later(Duration.ofSeconds(1), new NewerCommand.Refill(method, admitted.size()));
+		}
+		return admitted;
+	}
+
+}

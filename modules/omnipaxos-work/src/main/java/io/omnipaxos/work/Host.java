@@ -1,0 +1,37 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Type;
+import java.util.function.Function;
+
+import io.omnipaxos.node.state.Command;
+import org.jspecify.annotations.Nullable;
+
+/** The node on which a run takes place. */
+interface Host {
+
+	/** Returns whether no other node has the works of this one. */
+	boolean isHeld();
+
+	/** Returns whether no further step is to begin. */
+	boolean isClosing();
+
+	/**
+	 * Submits a command until the cluster has it.
+	 * @throws Unwind if another node may have the works before
+	 */
+	<R extends @Nullable Object> R tell(Command<WorkTable, R> command);
+
+	/**
+	 * Runs a query that sees all commands that were confirmed before.
+	 * @throws Unwind if another node may have the works before
+	 */
+	<R extends @Nullable Object> R read(Function<WorkTable, R> query);
+
+	/** The method has come to an answer or a message. */
+	default void awaits(String method, String name, Type type) {
+		setup().types.remember(method, name, type);
+	}
+
+	Setup setup();
+
+}

@@ -1,0 +1,290 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Unwind.Why;
+import io.omnipaxos.work.WorkCommand.Begin;
+import io.omnipaxos.work.WorkCommand.Next;
+import io.omnipaxos.work.WorkCommand.Store;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps of a run, which its threads share. Tells the cluster about them, and decides
+ * whether the next one may begin.
+ */
+final class Journal {
+
+	/** How often a step is started again after crashes. */
+	static final int MAX_STARTS = 4;
+
+	private static final Logger logger = LoggerFactory.getLogger(Journal.class);
+
+	/**
+	 * For so long, an answer of the cluster shows that the work is not cancelled. A step
+	 * that directly follows another one needs no further exchange.
+	 */
+	private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+	final Host host;
+
+	final long turn;
+
+	final Snapshot work;
+
+	final BeanMethod method;
+
+	final Way way;
+
+	final Names names = new Names();
+
+	final ExecutorService branchThreads;
+
+	/** The steps that are running. */
+	final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
+
+	/** Completes when this run learns that its work is cancelled. */
+	final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+
+	/** Steps were called where that is not possible, maybe by a step. */
+	volatile @Nullable String misuse;
+
+	/** The steps of the method are over, and those for a cancelled work run. */
+	volatile boolean undoing;
+
+	/** One for each run, as a method may call the steps of another one by mistake. */
+	@SuppressWarnings("ThreadLocalUsage")
+	private final ThreadLocal<@Nullable Branch> branch = new ThreadLocal<>();
+
+	private volatile long answered = System.nanoTime();
+
+	Journal(Host host, long turn, Snapshot work, BeanMethod method) {
+		this.host = host;
+		this.turn = turn;
+		this.work = work;
+		this.method = method;
+		this.branchThreads = host.setup().threads.forBranches();
+		this.way = new Way(work, method.code());
+		if (work.cancelling()) {
+			cancel();
+		}
+	}
+
+	void cancel() {
+		this.cancelled.complete(null);
+	}
+
+	/** Returns whether the method is to be left, so that its work can be undone. */
+	boolean isCancelling() {
+		return this.cancelled.isDone() && !this.undoing;
+	}
+
+	Values values() {
+		return this.host.setup().values;
+	}
+
+	/** The calling thread continues a branch. */
+	void use(Branch current) {
+		this.branch.set(current);
+	}
+
+	/** Returns the branch of the calling thread, if it may call a step. */
+	Branch current(String call) {
+		Branch current = this.branch.get();
+		if (current == null) {
+			String wrong = Names.otherThread(call);
+			this.misuse = wrong;
+			throw new IllegalStateException(wrong);
+		}
+		if (current.left != null) {
+			throw current.left;
+		}
+		if (current.step != null) {
+			throw current.leave(Why.FAILED, Names.nested(current.step, call));
+		}
+		return current;
+	}
+
+	/** The method has come to a step. Returns what is stored of it. */
+	@Nullable Step enter(Branch current, String name, Kind kind) {
+		if (!this.undoing) {
+			current.check(this.names.add(name, kind));
+		}
+		Step known = known(current, name, kind);
+		this.way.visit(name);
+		return known;
+	}
+
+	@Nullable Step known(Branch current, String name, Kind kind) {
+		Step known = this.work.steps().get(name);
+		if (known != null && known.kind() == Kind.ANSWER && kind != Kind.ANSWER && known.after() == null) {
+			// The answer was given under the name of a step, and the method never waited
+			// for it.
+			return null;
+		}
+		if (known != null && known.kind() != kind) {
+			throw current.leave(Why.FAILED,
+					"'%s' was another kind of step (%s) before, and is now %s".formatted(name, known.kind(), kind));
+		}
+		return known;
+	}
+
+	/** Leaves the method if the next step must not begin, or is not the right one. */
+	void begin(Branch current, String name, @Nullable String after, @Nullable Step known) {
+		checkTurn(current);
+		if (known == null && !this.undoing) {
+			current.check(this.way.check(after, name, current.fork == null));
+			current.check((this.names.count() > Limits.DEFAULT.steps()) ? Limits.DEFAULT.tooManySteps() : null);
+		}
+	}
+
+	void checkTurn(Branch current) {
+		if (isCancelling()) {
+			throw current.leave(Why.CANCELLED, "the workflow was cancelled");
+		}
+		if (!this.host.isHeld()) {
+			throw current.leave(Why.STOPPED, "this node has lost its connections");
+		}
+		if (this.host.isClosing()) {
+			throw current.leave(Why.PAUSED, "this node stops");
+		}
+	}
+
+	/** Waits for the limits of {@link Steps#all}. */
+	void pace(Branch current) {
+		for (Fork fork = current.fork; fork != null; fork = fork.parent().fork) {
+			fork.pace(() -> checkTurn(current));
+		}
+	}
+
+	/**
+	 * Leaves the method if its work was cancelled or taken away since the last answer.
+	 */
+	void confirm(Branch current) {
+		if (System.nanoTime() - this.answered > FRESH_NANOS) {
+			heed(current, ask(current, () -> this.host.read((table) -> {
+				Work own = table.work(this.work.id(), this.turn);
+				return (own == null) ? Next.STOP : own.cancelling ? Next.CANCEL : Next.CONTINUE;
+			})));
+		}
+		checkTurn(current);
+	}
+
+	/** Keeps what crashes its node from doing so on one after the other. */
+	void countStart(Branch current, String name) {
+		if (this.work.starts() != null) {
+			int before = this.work.starts().getOrDefault(name, 0);
+			if (before >= MAX_STARTS) {
+				throw current.leave(Why.FAILED,
+						("%s was started again %s times after its node had crashed or lost its connections, and never"
+								+ " ended. If it crashes nodes, repair it. Then retry the workflow")
+							.formatted(name.equals(Work.METHOD) ? "The method" : "The step '%s'".formatted(name),
+									before));
+			}
+			tell(current, new Begin(this.work.id(), this.turn, name, before + 1));
+		}
+	}
+
+	Store storing(String name, Step step) {
+		return new Store(this.work.id(), this.turn, this.method.code(), name, step);
+	}
+
+	void store(Branch current, String name, Step step) {
+		try {
+			tell(current, storing(name, step));
+		}
+		catch (WorkRefusedException ex) {
+			if (!this.undoing || !isUpgraded(current)) {
+				throw unstorable(current, name, ex);
+			}
+			tell(current, new NewerCommand.Undo(storing(name, step)));
+		}
+		catch (IllegalArgumentException ex) {
+			throw unstorable(current, name, ex);
+		}
+		this.work.steps().put(name, step);
+	}
+
+	static Unwind unstorable(Branch current, String name, Throwable ex) {
+		return current.leave(Why.FAILED,
+				"The result of the step '%s' can't be stored: %s".formatted(name, Failure.of(ex).reason()));
+	}
+
+	void tell(Branch current, Command<WorkTable, Next> command) {
+		heed(current, ask(current, () -> this.host.tell(command)));
+	}
+
+	/** Returns a step that a command of this run has changed. */
+	@Nullable Step reload(Branch current, String name) {
+		Step step = ask(current, () -> this.host.<@Nullable Step>read((table) -> {
+			Work own = table.work(this.work.id(), this.turn);
+			return (own != null) ? own.steps.get(name) : null;
+		}));
+		this.work.steps().compute(name, (same, before) -> step);
+		return step;
+	}
+
+	boolean isUpgraded(Branch current) {
+		return ask(current, () -> this.host.read(WorkTable::isUpgraded));
+	}
+
+	private static <R extends @Nullable Object> R ask(Branch current, Supplier<R> question) {
+		try {
+			return question.get();
+		}
+		catch (Unwind ex) {
+			throw current.leave(ex.why(), String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private void heed(Branch current, Next next) {
+		this.answered = System.nanoTime();
+		if (next == Next.STOP) {
+			throw current.leave(Why.STOPPED, "another node has the workflow");
+		}
+		if (next == Next.CANCEL) {
+			cancel();
+		}
+	}
+
+	static Unwind pause(Branch current, String name) {
+		return current.leave(Why.PAUSED, "the method waits for '%s'. Don't catch this".formatted(name));
+	}
+
+	@Nullable Object read(Branch current, Type type, @Nullable String json) {
+		try {
+			return values().read(type, json);
+		}
+		catch (IllegalArgumentException ex) {
+			throw postpone(current, null, Failure.of(ex).reason());
+		}
+	}
+
+	/**
+	 * Has the method try again later, as a step that has failed does. A value that this
+	 * release can't read may be one of the next release.
+	 * @param answer name of the answer that it can't read, or {@code null}
+	 */
+	Unwind postpone(Branch current, @Nullable String answer, String reason) {
+		if (isCancelling()) {
+			logger.warn("The workflow '{}' is cancelled without what comes after this: {}", this.work.label(),
+					ForeignText.of(reason));
+			return current.leave(Why.CANCELLED, "the workflow was cancelled");
+		}
+		Step before = this.work.steps().get(Work.METHOD);
+		int failed = 1 + ((before != null) ? before.attempts() : 0);
+		store(current, Work.METHOD, Step.failed(answer, reason, failed, Step.RETRY_PAUSES));
+		return pause(current, Work.METHOD);
+	}
+
+}

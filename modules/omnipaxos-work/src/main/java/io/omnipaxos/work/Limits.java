@@ -1,0 +1,25 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+
+/**
+ * What the works of a cluster may take. It is the same on every node.
+ *
+ * @param works works that have not ended
+ * @param total characters of these, beyond which none is started
+ * @param steps steps of a work
+ * @param length characters of a work
+ * @param ended works that are known after their end
+ * @param totalOfEnded characters of these
+ * @param kept how long they are known
+ */
+record Limits(int works, long total, int steps, int length, int ended, long totalOfEnded, Duration kept) {
+
+	static final Limits DEFAULT = new Limits(1_000_000, 256L << 20, 10_000, 4 << 20, 100_000, 64L << 20,
+			Duration.ofDays(7));
+
+	String tooManySteps() {
+		return "A workflow can't have more than %s steps".formatted(this.steps);
+	}
+
+}

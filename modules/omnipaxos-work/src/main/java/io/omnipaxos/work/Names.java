@@ -1,0 +1,148 @@
+package io.omnipaxos.work;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import io.omnipaxos.work.Step.Kind;
+import org.jspecify.annotations.Nullable;
+
+/** The names of the steps that a method has come to, each of which needs its own. */
+final class Names {
+
+	private static final int LONGEST = 100;
+
+	private static final int LONGEST_ID = 200;
+
+	/** Begins the names of what the library stores among the steps. */
+	private static final String INTERNAL = "omnipaxos:";
+
+	private final Map<String, Kind> steps = new LinkedHashMap<>();
+
+	private final Map<String, Compensation> compensations = new LinkedHashMap<>();
+
+	/** How many messages of each name the method has waited for. */
+	private final Map<String, Integer> messages = new HashMap<>();
+
+	/** The branch that has waited for each name last. */
+	private final Map<String, Branch> receivers = new HashMap<>();
+
+	/** Adds a step, and returns what is wrong with its name, or {@code null}. */
+	synchronized @Nullable String add(String name, Kind kind) {
+		return (this.steps.putIfAbsent(name, kind) != null)
+				? "Two steps are called '%s'. Each needs another name: in a loop, add the element".formatted(name)
+				: compare(name);
+	}
+
+	/**
+	 * Adds a step for a cancelled work. It may also be one of the method, and runs once
+	 * then.
+	 */
+	synchronized @Nullable String addCompensation(String name, Options options, StepAction step) {
+		check(name);
+		return (this.compensations.putIfAbsent(name, new Compensation(name, options, step)) != null)
+				? "Two steps for a cancelled workflow are called '%s'".formatted(name) : compare(name);
+	}
+
+	private @Nullable String compare(String name) {
+		return (this.compensations.containsKey(name) && this.steps.getOrDefault(name, Kind.RUN) != Kind.RUN)
+				? "The method waits for '%s', and a step for a cancelled workflow has this name, too. Rename one"
+					.formatted(name)
+				: null;
+	}
+
+	/** Returns what is wrong if a branch waits for the next message of a name. */
+	synchronized @Nullable String checkReceiver(String name, Branch branch) {
+		Branch before = this.receivers.put(name, branch);
+		return (before != null && before.isConcurrentWith(branch))
+				? "Two branches wait for messages called '%s', so their order is not certain. Add the element to the name"
+					.formatted(name)
+				: null;
+	}
+
+	/** Returns the name of the step that takes the next message of a name. */
+	synchronized String nextMessage(String name) {
+		return name + "#" + this.messages.merge(name, 1, Integer::sum);
+	}
+
+	/** Returns the name of the message that a step takes. */
+	static String ofMessage(String step) {
+		return step.substring(0, step.lastIndexOf('#'));
+	}
+
+	/** Returns the id of a child, with a digest of the parent's if that is too long. */
+	static String ofChild(String parent, String step) {
+		String id = parent + "/" + step;
+		return (id.length() <= LONGEST_ID) ? id
+				: UUID.nameUUIDFromBytes(parent.getBytes(StandardCharsets.UTF_8)) + "/" + step;
+	}
+
+	static String internal(String name) {
+		return INTERNAL + name;
+	}
+
+	static boolean isInternal(String name) {
+		return name.startsWith(INTERNAL);
+	}
+
+	synchronized int count() {
+		return this.steps.size();
+	}
+
+	/** Returns the names of the steps in their order. */
+	synchronized List<String> steps() {
+		return List.copyOf(this.steps.keySet());
+	}
+
+	/** Returns the steps for a cancelled work, the last one first. */
+	synchronized List<Compensation> compensations() {
+		List<Compensation> last = new ArrayList<>(this.compensations.values());
+		Collections.reverse(last);
+		return last;
+	}
+
+	static void check(String name) {
+		check("The name of a step", LONGEST, name);
+	}
+
+	static void checkId(String id) {
+		check("The id of a workflow", LONGEST_ID, id);
+	}
+
+	/** Checks a name or an id, which must be the same after it was stored. */
+	private static void check(String what, int longest, String name) {
+		if (name.isEmpty() || name.length() > longest) {
+			throw new IllegalArgumentException(
+					"%s has 1 to %s characters, and this one has %s".formatted(what, longest, name.length()));
+		}
+		if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
+			throw new IllegalArgumentException(
+					"%s can't have half an emoji, as remains where a text was cut: %s".formatted(what, name));
+		}
+	}
+
+	static String otherThread(String call) {
+		return "'%s' was called by another thread than the method's. To run steps at the same time, use steps.all"
+			.formatted(call);
+	}
+
+	static String nested(String step, String call) {
+		return "The step '%s' calls '%s', but a step can't have steps. Let the method call one after the other"
+			.formatted(step, call);
+	}
+
+	static String addedInBranch(String name) {
+		return "steps.added(\"%s\") was called in a branch. Call it before steps.all, and use its result there"
+			.formatted(name);
+	}
+
+	/** A step for a cancelled work. */
+	record Compensation(String name, Options options, StepAction step) {
+	}
+
+}

@@ -1,0 +1,89 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.Backoff;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a method has set on its {@link Steps}.
+ *
+ * @param attempts how often a step is run before it fails
+ * @param fatal exceptions after which it is not run again
+ * @param atOnce how many branches are in progress at most
+ * @param perSecond how many steps of branches begin in a second, or zero for any number
+ */
+record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pauses, @Nullable Duration timeout,
+		boolean transactional, int atOnce, int perSecond) {
+
+	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false,
+			Integer.MAX_VALUE, 0);
+
+	/** Longer times would overflow. */
+	static final Duration LONGEST = Duration.ofDays(36_500);
+
+	Options withAttempts(int most) {
+		check(most > 0, "A step can't have %s attempts".formatted(most));
+		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce,
+				this.perSecond);
+	}
+
+	Options withFatal(Class<? extends Throwable> type) {
+		return new Options(this.attempts,
+				Stream.<Class<? extends Throwable>>concat(this.fatal.stream(), Stream.of(Objects.requireNonNull(type)))
+					.toList(),
+				this.pauses, this.timeout, this.transactional, this.atOnce, this.perSecond);
+	}
+
+	Options withPauses(Duration first, Duration longest) {
+		check(isUsable(first) && isUsable(longest) && first.compareTo(longest) <= 0,
+				"Pauses can't grow from %s to %s. They take a millisecond to a hundred years".formatted(first,
+						longest));
+		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional,
+				this.atOnce, this.perSecond);
+	}
+
+	Options withTimeout(Duration limit) {
+		check(isUsable(limit), "A timeout takes a millisecond to a hundred years, and not " + limit);
+		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.atOnce,
+				this.perSecond);
+	}
+
+	Options inTransaction() {
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.atOnce, this.perSecond);
+	}
+
+	Options withAtOnce(int most) {
+		check(most > 0, "At least one branch has to run at once, and not " + most);
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, most,
+				this.perSecond);
+	}
+
+	Options withPerSecond(int most) {
+		check(most > 0, "At least one step has to begin in a second, and not " + most);
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, most);
+	}
+
+	/** Returns whether a step has failed for the last time. */
+	boolean isLast(int attempt, Throwable thrown) {
+		return attempt >= this.attempts || isFatal(thrown);
+	}
+
+	boolean isFatal(Throwable thrown) {
+		return Failure.causes(thrown).anyMatch((cause) -> this.fatal.stream().anyMatch((one) -> one.isInstance(cause)));
+	}
+
+	private static boolean isUsable(Duration time) {
+		return time.compareTo(LONGEST) <= 0 && time.compareTo(Duration.ofMillis(1)) >= 0;
+	}
+
+	private static void check(boolean right, String otherwise) {
+		if (!right) {
+			throw new IllegalArgumentException(otherwise);
+		}
+	}
+
+}

@@ -1,0 +1,123 @@
+package io.omnipaxos.work;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.WorkCommand.Answer;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wakes the works that another release has left waiting, if this release would not wait
+ * there. For each method, the worker that has joined last does this.
+ */
+final class ReleaseCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReleaseCheck.class);
+
+	private final Replicated<WorkTable> table;
+
+	private final Host host;
+
+	private final long worker;
+
+	/** Requests since the last check that has ended began. */
+	private final AtomicInteger requests = new AtomicInteger();
+
+	private volatile boolean incomplete;
+
+	ReleaseCheck(Replicated<WorkTable> table, Host host, long worker) {
+		this.table = table;
+		this.host = host;
+		this.worker = worker;
+	}
+
+	/** Checks all works, after the check that is in progress. */
+	void request() {
+		if (this.requests.getAndIncrement() == 0) {
+			this.host.setup().threads.startUrgent(() -> {
+				int served;
+				do {
+					served = this.requests.get();
+					checkAll();
+				}
+				while (this.requests.addAndGet(-served) > 0);
+			});
+		}
+	}
+
+	/** Repeats a check that has failed. */
+	void retry() {
+		if (this.incomplete) {
+			this.incomplete = false;
+			request();
+		}
+	}
+
+	private void checkAll() {
+		try {
+			for (String id : this.table.readLocal(this::candidates).join()) {
+				if (this.host.isClosing() || !this.host.isHeld()) {
+					return;
+				}
+				check(id);
+			}
+		}
+		catch (CompletionException | Unwind | VirtualMachineError ex) {
+			logger.debug("This node can't check the waiting workflows at the moment", ex);
+			this.incomplete = true;
+		}
+	}
+
+	private List<String> candidates(WorkTable works) {
+		Set<String> ofNewer = works.workers()
+			.entrySet()
+			.stream()
+			.filter((other) -> other.getKey() > this.worker)
+			.flatMap((other) -> other.getValue().methods().stream())
+			.collect(Collectors.toSet());
+		if (ofNewer.containsAll(this.host.setup().methods.keySet())) {
+			return List.of();
+		}
+		return works.works()
+			.entrySet()
+			.stream()
+			.filter((work) -> !ofNewer.contains(work.getValue().method) && isCandidate(work.getValue()))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private boolean isCandidate(@Nullable Work work) {
+		if (work == null || (work.state != State.WAITING && work.state != State.STUCK) || work.cancelling) {
+			return false;
+		}
+		BeanMethod method = this.host.setup().methods.get(work.method);
+		return method != null && (method.code() != work.code || work.code == 0) && work.waiting().findAny().isPresent();
+	}
+
+	/** An answer that no method awaits only wakes its work, unlike a retry. */
+	private void check(String id) {
+		Snapshot work = this.table
+			.<@Nullable Snapshot>readLocal(
+					(works) -> isCandidate(works.works().get(id)) ? Snapshot.of(id, works.work(id)) : null)
+			.join();
+		Setup setup = this.host.setup();
+		if (work != null && !Replay.of(setup, work, setup.method(work.method())).join().hasPaused()) {
+			try {
+				this.host
+					.tell(new Answer(id, Names.internal("release " + this.table.log().indexes().decided()), "true"));
+			}
+			catch (WorkRefusedException ex) {
+				logger.info("The workflow '{}' was not woken for this release: {}", work.label(), ex.getMessage());
+			}
+		}
+	}
+
+}

@@ -1,0 +1,243 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What users and operators are told about the works in a table.
+ *
+ * @param now time by the clock of this node, in milliseconds
+ */
+record Reports(WorkTable table, long now) {
+
+	/** More steps of a sequence only have the same time if the clocks were set back. */
+	private static final int IN_A_MILLISECOND = 100;
+
+	/** Returns a work, unless it is not known or has expired. */
+	Optional<Work> find(String id) {
+		return Optional.ofNullable(this.table.works().get(id)).filter((work) -> !this.table.isExpired(id, this.now));
+	}
+
+	Work work(String id) {
+		return find(id).orElseThrow(() -> this.table.unknown(id));
+	}
+
+	/** Returns how many works run, wait, are stuck and have failed. */
+	Map<State, Integer> count() {
+		int running = this.table.workers().values().stream().mapToInt((worker) -> worker.works().size()).sum()
+				- this.table.overdue().size();
+		int stuck = this.table.unassigned().size() + this.table.stuck().size() + this.table.overdue().size();
+		int failed = this.table.failed().size();
+		int waiting = this.table.works().size() - running - stuck - failed - this.table.ended().size()
+				- this.table.unclaimed().size();
+		return Map.of(State.RUNNING, running, State.WAITING, waiting, State.STUCK, stuck, State.FAILED, failed);
+	}
+
+	/** Returns any of the works in a state. */
+	List<WorkStatus> list(State state, int most) {
+		return ids(state).limit(most).map(this::status).toList();
+	}
+
+	/** Returns the works with the lowest ids after one. */
+	List<WorkStatus> page(WorkFilter filter, String after, int most) {
+		TreeSet<String> page = new TreeSet<>();
+		ids(filter).filter((id) -> id.compareTo(after) > 0).forEach((id) -> {
+			if (page.size() < most || id.compareTo(page.last()) < 0) {
+				page.add(id);
+			}
+			if (page.size() > most) {
+				page.pollLast();
+			}
+		});
+		return page.stream().map(this::status).toList();
+	}
+
+	Stream<String> ids(WorkFilter filter) {
+		State state = filter.state();
+		String step = filter.step();
+		return ((state != null) ? ids(state)
+				: Stream.concat(this.table.kept(this.now),
+						this.table.works().keySet().stream().filter((id) -> !this.table.work(id).hasEnded())))
+			.filter((id) -> filter.matches(id, this.table.work(id).method))
+			.filter((id) -> step == null || step.equals(status(id).step()));
+	}
+
+	/**
+	 * Returns whether a work is a failed child of which an ancestor continues without it,
+	 * and would not use its result.
+	 */
+	boolean isGivenUp(String id) {
+		Work work = this.table.work(id);
+		if (work.state != State.FAILED || work.cancelling) {
+			return false;
+		}
+		Work ancestor = this.table.parent(work);
+		while (ancestor != null && ancestor.state == State.FAILED) {
+			ancestor = this.table.parent(ancestor);
+		}
+		return ancestor != null;
+	}
+
+	/** Only those that wait have to be searched among all. */
+	private Stream<String> ids(State state) {
+		return switch (state) {
+			case FAILED -> this.table.failed().stream();
+			case STUCK -> Stream.concat(this.table.overdue().keySet().stream(),
+					Stream.concat(this.table.stuck().stream(), this.table.unassigned().stream()));
+			case RUNNING -> this.table.workers()
+				.values()
+				.stream()
+				.flatMap((worker) -> worker.works().stream())
+				.filter((id) -> !this.table.overdue().containsKey(id));
+			case WAITING -> this.table.works()
+				.entrySet()
+				.stream()
+				.filter((work) -> work.getValue().state == state)
+				.map(Map.Entry::getKey);
+			case DONE, CANCELLED -> this.table.kept(this.now).filter((id) -> this.table.work(id).state == state);
+		};
+	}
+
+	WorkStatus status(String id) {
+		Work work = this.table.work(id);
+		Set<String> overdue = this.table.overdue().get(id);
+		Instant since = Instant.ofEpochMilli(work.since);
+		if (overdue != null) {
+			return new WorkStatus(id, work.method, State.STUCK, overdue.iterator().next(), since,
+					"has been running for more than %s minutes, and has no timeout"
+						.formatted(Attempt.OVERDUE.toMinutes()));
+		}
+		List<Map.Entry<String, Step>> current = current(work);
+		return new WorkStatus(id, work.method, work.state, current.isEmpty() ? null : name(current.get(0)), since,
+				reason(id, work, current));
+	}
+
+	private @Nullable String reason(String id, Work work, List<Map.Entry<String, Step>> current) {
+		Gate gate = this.table.gates().get(work.method);
+		if (work.state == State.FAILED || work.state == State.CANCELLED) {
+			return Failure.parse(String.valueOf(work.outcome)).reason();
+		}
+		if (this.table.unassigned().contains(id)) {
+			return "no node has the method %s. If it was renamed, add @Durable(name = \"%1$s\") to it"
+				.formatted(work.method);
+		}
+		if (gate != null && gate.queue.contains(id)) {
+			return "waits for its turn, because the method has a limit";
+		}
+		if (work.cancelling && !work.children().isEmpty()) {
+			return "waits until its children are undone: %.2000s".formatted(work.children());
+		}
+		if (current.size() <= 1) {
+			return current.isEmpty() ? null : current.get(0).getValue().reason();
+		}
+		// Of a text that is too long, the answers come first.
+		return "%.2000s".formatted(current.stream()
+			.map((step) -> "%s: %s".formatted(Objects.requireNonNullElse(name(step), "the method"),
+					step.getValue().reason()))
+			.collect(Collectors.joining("; ")));
+	}
+
+	/**
+	 * Returns the steps that show where a work is: those that wait or run, or the last
+	 * one. Answers come first, unless the present release may have removed them.
+	 */
+	private static List<Map.Entry<String, Step>> current(Work work) {
+		List<Map.Entry<String, Step>> open = Stream.concat(work.waiting(), running(work))
+			.filter((step) -> !Names.isInternal(step.getKey()))
+			.sorted(Map.Entry.comparingByValue(
+					Comparator.<Step, Boolean>comparing((step) -> step.after() == null && step.kind() != Kind.RUN)
+						.thenComparing((step) -> step.kind() != Kind.ANSWER && step.kind() != Kind.MESSAGE)
+						.thenComparing(Step::end)))
+			.toList();
+		if (!open.isEmpty()) {
+			return open;
+		}
+		long last = named(work.steps).mapToLong((step) -> step.getValue().time()).max().orElse(0);
+		return named(work.steps).filter((step) -> step.getValue().time() == last)
+			.max(order(work.steps))
+			.stream()
+			.toList();
+	}
+
+	/** After a crash, steps are counted when they begin, and not stored. */
+	private static Stream<Map.Entry<String, Step>> running(Work work) {
+		if (work.state != State.RUNNING) {
+			return Stream.empty();
+		}
+		if (work.starts == null) {
+			return work.steps.entrySet().stream().filter((step) -> step.getValue().isRunning());
+		}
+		return work.starts.keySet()
+			.stream()
+			.filter((name) -> !name.equals(Work.METHOD))
+			.map((name) -> Map.entry(name, Step.running(null, work.steps.get(name)).at(work.since)));
+	}
+
+	/** Of a method that can't read an answer, users have to know that. */
+	private static @Nullable String name(Map.Entry<String, Step> step) {
+		Step stored = step.getValue();
+		if (Work.METHOD.equals(step.getKey())) {
+			return stored.after();
+		}
+		return (stored.kind() == Kind.MESSAGE) ? Names.ofMessage(step.getKey()) : step.getKey();
+	}
+
+	List<StepStatus> steps(String id) {
+		Work work = work(id);
+		Map<String, Step> steps = new HashMap<>(this.table.history().of(work));
+		running(work).forEach((step) -> steps.put(step.getKey(), step.getValue()));
+		return named(steps).sorted(order(steps)).map((step) -> status(step.getKey(), step.getValue(), work)).toList();
+	}
+
+	private static StepStatus status(String name, Step step, Work work) {
+		State state = switch (step.phase()) {
+			case DONE -> State.DONE;
+			case FAILED -> State.FAILED;
+			case WAITING, DUE -> work.hasEnded() ? State.CANCELLED
+					: (step.isRunning() && work.state == State.RUNNING) ? State.RUNNING : State.WAITING;
+		};
+		boolean ended = state == State.DONE || state == State.FAILED;
+		boolean further = step.kind() == Kind.RUN && (step.isDone() || step.isRunning());
+		boolean measured = ended && (step.kind() == Kind.RUN || step.millis() > 0);
+		return new StepStatus(name, state, step.attempts() + (further ? 1 : 0), Instant.ofEpochMilli(step.time()),
+				measured ? Duration.ofMillis(step.millis()) : null, (state != State.CANCELLED) ? step.reason() : null);
+	}
+
+	/** Returns the steps that the method has named. */
+	private static Stream<Map.Entry<String, Step>> named(Map<String, Step> steps) {
+		return steps.entrySet()
+			.stream()
+			.filter((step) -> !Names.isInternal(step.getKey()) && !Work.METHOD.equals(step.getKey()));
+	}
+
+	/** Several steps may end in one millisecond. */
+	private static Comparator<Map.Entry<String, Step>> order(Map<String, Step> steps) {
+		return Map.Entry
+			.<String, Step>comparingByValue(
+					Comparator.comparingLong(Step::time).thenComparingInt((step) -> predecessors(step, steps)))
+			.thenComparing(Map.Entry::getKey);
+	}
+
+	private static int predecessors(Step step, Map<String, Step> steps) {
+		int count = 0;
+		for (Step one = step; one != null && one.time() == step.time() && count < IN_A_MILLISECOND; count++) {
+			one = (one.after() != null) ? steps.get(one.after()) : null;
+		}
+		return count;
+	}
+
+}

@@ -1,0 +1,126 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+import io.omnipaxos.work.Step.Kind;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+
+/** The steps that a run hands to its method. */
+@SuppressWarnings("unchecked")
+record RunSteps(Journal journal, Options options) implements Steps {
+
+	@Override
+	public String id() {
+		return this.journal.work.id();
+	}
+
+	@Override
+	public <R extends @Nullable Object> R run(String name, Class<R> type, StepCall<? extends R> step) {
+		return Values.cast(Attempt.step(this.journal, name, type, this.options, step));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
+		return Values.cast(Attempt.step(this.journal, name, type.getType(), this.options, step));
+	}
+
+	@Override
+	public Steps attempts(int most) {
+		return new RunSteps(this.journal, this.options.withAttempts(most));
+	}
+
+	@Override
+	public Steps failOn(Class<? extends Throwable> type) {
+		return new RunSteps(this.journal, this.options.withFatal(type));
+	}
+
+	@Override
+	public Steps pauses(Duration first, Duration longest) {
+		return new RunSteps(this.journal, this.options.withPauses(first, longest));
+	}
+
+	@Override
+	public Steps timeout(Duration limit) {
+		return new RunSteps(this.journal, this.options.withTimeout(limit));
+	}
+
+	@Override
+	public Steps inTransaction() {
+		return new RunSteps(this.journal, this.options.inTransaction());
+	}
+
+	@Override
+	public Steps atOnce(int most) {
+		return new RunSteps(this.journal, this.options.withAtOnce(most));
+	}
+
+	@Override
+	public Steps perSecond(int most) {
+		return new RunSteps(this.journal, this.options.withPerSecond(most));
+	}
+
+	@Override
+	public void sleep(String name, Duration time) {
+		waits().sleep(name, Objects.requireNonNull(time, "time"));
+	}
+
+	@Override
+	public <R> R await(String name, Class<R> type) {
+		return (R) Optional.ofNullable(waits().answer(name, type, null)).orElseThrow();
+	}
+
+	@Override
+	public <R> Optional<R> await(String name, Class<R> type, Duration atMost) {
+		return Optional.ofNullable((R) waits().answer(name, type, Objects.requireNonNull(atMost, "atMost")));
+	}
+
+	@Override
+	public <R> R next(String name, Class<R> type) {
+		return (R) Optional.ofNullable(waits().message(name, type, null)).orElseThrow();
+	}
+
+	@Override
+	public <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
+		return Optional.ofNullable((R) waits().message(name, type, Objects.requireNonNull(atMost, "atMost")));
+	}
+
+	@Override
+	public <B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
+			Class<R> type) {
+		return Values.cast(waits().call(name, this.journal.host.setup().method(method), argument, type));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type) {
+		return Values.cast(waits().call(name, this.journal.host.setup().method(method), argument, type));
+	}
+
+	@Override
+	public boolean added(String name) {
+		return waits().added(name);
+	}
+
+	private Waits waits() {
+		return new Waits(this.journal);
+	}
+
+	@Override
+	public <E, R extends @Nullable Object> List<R> all(Collection<E> elements,
+			Function<? super E, ? extends R> branch) {
+		return new Fork(this.journal, this.options).run(elements, branch);
+	}
+
+	@Override
+	public void onCancel(String name, StepAction step) {
+		Branch current = this.journal.current(name);
+		current.check(this.journal.names.addCompensation(name, this.options, step));
+		this.journal.known(current, name, Kind.RUN);
+	}
+
+}

@@ -1,0 +1,359 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.node.Backoff;
+import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.lock.ClusterLock;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.lock.internal.LockLoop;
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.node.state.Event;
+import io.omnipaxos.node.state.EventsListener;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.Unwind.Why;
+import io.omnipaxos.work.WorkCommand.Close;
+import io.omnipaxos.work.WorkCommand.Leave;
+import io.omnipaxos.work.WorkEvent.Assigned;
+import io.omnipaxos.work.WorkEvent.Ended;
+import io.omnipaxos.work.WorkEvent.WorkersChanged;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node as one of the workers, while it holds the lock that says so. It runs what it is
+ * assigned, and waits for the locks of the others, to give away their works.
+ */
+final class Session implements Host, EventsListener<WorkEvent> {
+
+	private static final Logger logger = LoggerFactory.getLogger(Session.class);
+
+	private static final Backoff PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+
+	/**
+	 * How long a node that stops asks a cluster that does not answer: longer than a
+	 * leader change takes. The others notice the lock of a node that could not tell them.
+	 */
+	static final Duration FAREWELL = Duration.ofSeconds(5);
+
+	/** So many ids fit into one entry. */
+	private static final int IN_ONE_ENTRY = 20;
+
+	private final Replicated<WorkTable> table;
+
+	private final ClusterLocks locks;
+
+	private final ClusterLock lock;
+
+	private final Setup setup;
+
+	private final Results results;
+
+	private final long worker;
+
+	private final Subscription events;
+
+	private final RunQueue runs;
+
+	private final Upkeep upkeep;
+
+	private final ReleaseCheck release;
+
+	/** Waits for the locks of the other workers. */
+	private final Map<Long, CompletableFuture<ClusterLock>> others = new ConcurrentHashMap<>();
+
+	private volatile boolean closing;
+
+	/** This node can't apply commands, so others have to continue. */
+	private volatile boolean abandoned;
+
+	/** A work could not be run, or another worker not be watched. */
+	private volatile boolean incomplete;
+
+	/** The workers when this one has last looked, without their works. */
+	private volatile Map<Long, Worker> workers = Map.of();
+
+	/**
+	 * Takes part.
+	 * @param worker number that the cluster has given to this node
+	 * @param limitsSet whether the cluster has the limits of this node's methods
+	 */
+	Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Setup setup,
+			Results results, boolean limitsSet) {
+		this.table = table;
+		this.locks = locks;
+		this.lock = lock;
+		this.setup = setup;
+		this.results = results;
+		this.worker = worker;
+		this.runs = new RunQueue(setup, this::run, this::failed);
+		this.upkeep = new Upkeep(table, setup, worker, this.runs, limitsSet);
+		this.release = new ReleaseCheck(table, this, worker);
+		this.events = table.followEvents(WorkEvent.class, this.worker, this,
+				FollowOptions.DEFAULT.retrying().named("omnipaxos.work"));
+	}
+
+	@Override
+	public Setup setup() {
+		return this.setup;
+	}
+
+	@Override
+	public boolean isHeld() {
+		return this.lock.isHeld() && !this.abandoned;
+	}
+
+	@Override
+	public boolean isClosing() {
+		return this.closing;
+	}
+
+	@Override
+	public void onEvents(List<Event<WorkEvent>> events, long next) {
+		try {
+			for (Event<WorkEvent> event : events) {
+				if (event.value() instanceof Assigned assigned && assigned.worker() == this.worker) {
+					this.runs.add(assigned, false);
+				}
+				else if (event.value() instanceof Ended end) {
+					this.results.ended(end.id());
+				}
+			}
+			if (events.stream().anyMatch((event) -> event.value() instanceof WorkersChanged)) {
+				look();
+			}
+		}
+		catch (VirtualMachineError ex) {
+			// It would end the subscription.
+			logger.error("This node could not follow its workflows, and looks for them again", ex);
+			this.incomplete = true;
+		}
+	}
+
+	@Override
+	public long onMissed(long first) {
+		look();
+		return first;
+	}
+
+	/**
+	 * Begins all works that this node has, watches the other nodes, and has those look
+	 * who wait for results, because this node may have missed the end of works.
+	 */
+	private synchronized void look() {
+		this.results.ended(null);
+		Map<Long, Worker> workers = this.table.readLocal(Session::workers).join();
+		if (!workers.containsKey(this.worker) && !this.closing) {
+			logger.warn(
+					"The workflows of this node were given to others, because it could not be reached. It joins again");
+			this.lock.close();
+			return;
+		}
+		this.others.keySet().stream().filter((other) -> !workers.containsKey(other)).toList().forEach(this::unwatch);
+		workers.forEach((number, other) -> {
+			if (number != this.worker && !this.others.containsKey(number)) {
+				watch(number, other.lock());
+			}
+		});
+		this.table.readLocal(this::own).join().forEach(this.runs::add);
+		// At the start, and when a worker has gone that may have had another release.
+		if (this.workers.isEmpty() || !workers.keySet().containsAll(this.workers.keySet())) {
+			this.release.request();
+		}
+		this.workers = workers;
+	}
+
+	/** Returns the workers without their works. */
+	private static Map<Long, Worker> workers(WorkTable table) {
+		Map<Long, Worker> workers = new HashMap<>();
+		table.workers().forEach((number, one) -> workers.put(number, new Worker(one.lock(), one.methods())));
+		return workers;
+	}
+
+	/** Returns the works of this node, and whether each may crash it. */
+	private Map<Assigned, Boolean> own(WorkTable table) {
+		Worker own = table.workers().get(this.worker);
+		return (own == null) ? Map.of()
+				: own.works()
+					.stream()
+					.collect(Collectors.toMap((id) -> new Assigned(id, this.worker, table.work(id).turn),
+							(id) -> table.work(id).isSuspect()));
+	}
+
+	/** The lock is free when the worker has stopped, or lost its connections. */
+	private void watch(long other, String name) {
+		CompletableFuture<ClusterLock> asked = this.locks.lock(name);
+		this.others.put(other, asked);
+		asked.thenAcceptAsync((free) -> {
+			try (free) {
+				tell(new Leave(other));
+			}
+		}, this.setup.threads::startUrgent).whenComplete((nothing, failure) -> {
+			if (failure != null && !asked.isCancelled()) {
+				logger.debug("Can't watch the worker {} at the moment", other, failure);
+				asked.thenAccept(ClusterLock::close);
+				this.others.remove(other, asked);
+				this.incomplete = true;
+			}
+		});
+	}
+
+	/** Called every second. Also tries again what was not possible. */
+	void tick(EndedWorkers ended) {
+		Map<Long, Worker> known = this.workers;
+		ended.removeRefusing(known);
+		this.upkeep.run(!known.isEmpty() && known.values().stream().allMatch(Worker::isUpgraded));
+		this.release.retry();
+		if (this.incomplete) {
+			this.incomplete = false;
+			try {
+				look();
+			}
+			catch (CompletionException | VirtualMachineError ex) {
+				logger.debug("This node can't read its workflows at the moment", ex);
+				this.incomplete = true;
+			}
+		}
+	}
+
+	private void unwatch(long other) {
+		CompletableFuture<ClusterLock> asked = this.others.remove(other);
+		if (asked != null) {
+			asked.cancel(false);
+		}
+	}
+
+	private void failed(Assigned assigned, Throwable failure) {
+		this.incomplete = true;
+		logger.warn("This node could not run the workflow '{}', and tries again: {}", ForeignText.of(assigned.id()),
+				failure.toString());
+	}
+
+	/** Also runs what comes while this closes: so it goes to another node at once. */
+	private void run(Assigned assigned) {
+		if (!isHeld()) {
+			// Thousands may be queued, and each would leave a query that waits.
+			return;
+		}
+		try {
+			Snapshot work = this.<@Nullable Snapshot>ask(() -> this.table.<@Nullable Snapshot>readLocal(
+					(table) -> Snapshot.of(assigned.id(), table.work(assigned.id(), assigned.turn()))));
+			if (work != null && isHeld()) {
+				Journal journal = new Journal(this, assigned.turn(), work, this.setup.method(work.method()));
+				this.setup.runs.put(work.id(), journal);
+				new Run(journal).run();
+			}
+		}
+		catch (Unwind ex) {
+			logger.debug("The workflow '{}' continues on another node: {}", ForeignText.of(assigned.id()),
+					ex.getMessage());
+		}
+		finally {
+			this.setup.runs.remove(assigned.id());
+		}
+	}
+
+	@Override
+	public <R extends @Nullable Object> R tell(Command<WorkTable, R> command) {
+		return ask(() -> this.table.submit(command));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R read(Function<WorkTable, R> query) {
+		return ask(() -> this.table.read(query));
+	}
+
+	private <R extends @Nullable Object> R ask(Supplier<CompletableFuture<R>> question) {
+		Duration pause = PAUSES.first();
+		long begun = System.nanoTime();
+		while (true) {
+			try {
+				CompletableFuture<R> answer = question.get();
+				while (!answer.isDone() && isWorthAsking(begun)) {
+					LockLoop.await(answer, LockLoop.CHECK_INTERVAL);
+				}
+				if (!answer.isDone()) {
+					throw new Unwind(Why.STOPPED, "the cluster does not answer");
+				}
+				return answer.join();
+			}
+			catch (CompletionException ex) {
+				if (ex.getCause() instanceof WorkRefusedException refused) {
+					throw refused;
+				}
+				// As in a test that kills a node: it can't tell the others any more.
+				boolean stopped = this.closing && ex.getCause() instanceof ReplicaStoppedException;
+				if (stopped || !isWorthAsking(begun)) {
+					throw new Unwind(Why.STOPPED, String.valueOf(ex.getCause()));
+				}
+				logger.debug("The cluster does not answer at the moment", ex);
+			}
+			LockLoop.await(this.lock.lost(), pause);
+			pause = PAUSES.after(pause);
+		}
+	}
+
+	private boolean isWorthAsking(long begun) {
+		return isHeld() && !(this.closing && System.nanoTime() - begun > FAREWELL.toNanos());
+	}
+
+	/**
+	 * Waits until the steps that run have ended, and gives the works to other nodes.
+	 * @param usable whether this node can still tell the cluster
+	 */
+	void close(boolean usable) {
+		this.closing = true;
+		this.abandoned = !usable;
+		try {
+			boolean told = isHeld() && isTold(this::passOn);
+			if (this.lock.isHeld()) {
+				this.runs.await();
+			}
+			if (told && isHeld()) {
+				isTold(() -> tell(new Leave(this.worker)));
+			}
+		}
+		finally {
+			this.events.close();
+			this.others.keySet().forEach(this::unwatch);
+			this.runs.close();
+			this.lock.close();
+		}
+	}
+
+	/** Gets no more works, and gives back those that it has no thread for. */
+	private void passOn() {
+		Set<String> part;
+		do {
+			part = this.runs.drop(IN_ONE_ENTRY).stream().map(Assigned::id).collect(Collectors.toSet());
+			tell(new Close(this.worker, part));
+		}
+		while (!part.isEmpty());
+	}
+
+	private boolean isTold(Runnable farewell) {
+		try {
+			farewell.run();
+			return true;
+		}
+		catch (Unwind | RuntimeException ex) {
+			logger.debug("Other nodes continue when they notice that this one has stopped: {}", ex.getMessage());
+			return false;
+		}
+	}
+
+}

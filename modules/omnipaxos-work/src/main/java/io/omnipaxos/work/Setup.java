@@ -1,0 +1,90 @@
+package io.omnipaxos.work;
+
+import java.io.Serializable;
+import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Method;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+/** The methods of a node, and what their runs share for as long as its runner exists. */
+final class Setup {
+
+	final InstantSource clock;
+
+	final Map<String, BeanMethod> methods = new ConcurrentHashMap<>();
+
+	final Threads threads = new Threads();
+
+	/** The runs in progress, by the ids of their works. */
+	final Map<String, Journal> runs = new ConcurrentHashMap<>();
+
+	/** The end of the last run of each work that this node has got. */
+	final Map<String, CompletableFuture<?>> lastRuns = new ConcurrentHashMap<>();
+
+	/** The ends of attempts that have outlived their timeouts, by their keys. */
+	final Map<String, CompletableFuture<?>> lingering = new ConcurrentHashMap<>();
+
+	final AwaitedTypes types = new AwaitedTypes(this);
+
+	volatile Values values = Values.DEFAULT;
+
+	volatile StepTracing tracing = StepTracing.NONE;
+
+	volatile @Nullable WorkTransactions transactions;
+
+	Setup(InstantSource clock) {
+		this.clock = clock;
+	}
+
+	BeanMethod method(String name) {
+		BeanMethod found = this.methods.get(name);
+		if (found == null) {
+			throw new IllegalArgumentException("There is no method '%s' with @Durable, but %s".formatted(name,
+					new TreeSet<>(this.methods.keySet())));
+		}
+		return found;
+	}
+
+	BeanMethod method(DurableMethod<?, ?> method) {
+		SerializedLambda reference = reference(method);
+		// Its first parameter is the bean, whereas several may extend the class of the
+		// method.
+		String descriptor = reference.getInstantiatedMethodType();
+		String type = descriptor.substring(2, descriptor.indexOf(';')).replace('/', '.');
+		List<BeanMethod> found = this.methods.values()
+			.stream()
+			.filter((one) -> one.method().getName().equals(reference.getImplMethodName()) && one.isOf(type)
+					&& one.isNamed(reference.getImplMethodName(), reference.getImplMethodSignature()))
+			.toList();
+		if (found.isEmpty()) {
+			throw new IllegalArgumentException(
+					("%s.%s is no method of a bean with @Durable. Pass a reference to one, such as Orders::fulfil, or its"
+							+ " name, once the application has started")
+						.formatted(type, reference.getImplMethodName()));
+		}
+		return found.stream()
+			.filter((one) -> found.size() == 1 || one.type().getName().equals(type))
+			.findFirst()
+			.orElseThrow(() -> new IllegalArgumentException(
+					"Several beans have %s.%s. Pass one of the names %s".formatted(type, reference.getImplMethodName(),
+							found.stream().map(BeanMethod::name).sorted().toList())));
+	}
+
+	private static SerializedLambda reference(Serializable method) {
+		try {
+			Method replace = method.getClass().getDeclaredMethod("writeReplace");
+			replace.setAccessible(true);
+			return (SerializedLambda) replace.invoke(method);
+		}
+		catch (ReflectiveOperationException | ClassCastException ex) {
+			throw new IllegalArgumentException("Pass a reference to a method, such as Orders::fulfil, or its name", ex);
+		}
+	}
+
+}

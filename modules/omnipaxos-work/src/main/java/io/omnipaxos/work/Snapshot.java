@@ -1,0 +1,45 @@
+package io.omnipaxos.work;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.omnipaxos.node.wire.ForeignText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A work at the beginning of a run.
+ *
+ * @param trace identifies the trace in which it was started
+ * @param steps its steps, to which the run adds its own
+ * @param starts starts of steps that have not ended, or {@code null} if no run of the
+ * work was interrupted
+ * @param accepted steps that a cancelled work need not undo
+ * @param code checksum of the class that has run it before
+ * @param child whether another work waits for it
+ */
+record Snapshot(String id, String method, String argument, String key, Map<String, String> trace,
+		Map<String, Step> steps, @Nullable Map<String, Integer> starts, Set<String> accepted, long code,
+		boolean cancelling, boolean child) {
+
+	static @Nullable Snapshot of(String id, @Nullable Work work) {
+		return (work != null)
+				? new Snapshot(id, work.method, work.argument, work.key, (work.trace != null) ? work.trace : Map.of(),
+						new ConcurrentHashMap<>(work.steps), (work.starts != null) ? Map.copyOf(work.starts) : null,
+						accepted(work), work.code, work.cancelling, work.parent != null)
+				: null;
+	}
+
+	/**
+	 * A run that was interrupted may have marked steps, of which no operator was told.
+	 */
+	private static Set<String> accepted(Work work) {
+		return (work.starts == null) ? Set.copyOf(work.failedSteps) : Set.of();
+	}
+
+	/** Returns the id for log lines, because callers choose it. */
+	String label() {
+		return ForeignText.of(this.id);
+	}
+
+}

@@ -1,0 +1,166 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ThreadLocalRandom;
+
+import io.omnipaxos.node.Backoff;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is stored of a step.
+ *
+ * @param kind what kind of step it is
+ * @param phase how far it has come
+ * @param after its place in the method, usually the name of the step before it;
+ * {@code null} if that is not known, or was so in another release
+ * @param text its result as JSON if it is done, {@code null} if it has none; otherwise
+ * its last {@link Failure}
+ * @param attempts how often it has failed
+ * @param time when it came to this phase, in milliseconds
+ * @param millis for how long it waits, or its last attempt took; {@link #NEVER} if it
+ * waits or runs without a known end
+ */
+record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String text, int attempts, long time,
+		long millis) {
+
+	static final long NEVER = Long.MAX_VALUE;
+
+	/** The pauses between the attempts of a step, unless it has its own. */
+	static final Backoff RETRY_PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+	/** Pauses differ by this factor, so that steps that failed together spread out. */
+	private static final double JITTER = 1.25;
+
+	/** Returns one that has failed, and waits for longer after each attempt. */
+	static Step failed(@Nullable String after, String reason, int attempts, Backoff pauses) {
+		Duration pause = pauses.first();
+		for (int attempt = 1; attempt < attempts && pause.compareTo(pauses.longest()) < 0; attempt++) {
+			pause = pauses.after(pause);
+		}
+		double shortest = Math.max((double) pauses.first().toMillis(),
+				Math.min((double) pause.toMillis(), pauses.longest().toMillis() / JITTER));
+		long millis = (long) (shortest * ThreadLocalRandom.current().nextDouble(1, JITTER));
+		return new Step(Kind.RUN, Phase.WAITING, after, reason, attempts, 0, millis);
+	}
+
+	/** Returns one that waits for a time, an answer, a message or a child. */
+	static Step waiting(Kind kind, @Nullable String after, @Nullable Duration time) {
+		return new Step(kind, Phase.WAITING, after, null, 0, 0, (time != null) ? Math.max(0, time.toMillis()) : NEVER);
+	}
+
+	/** Returns one whose attempt has begun, after those that are known. */
+	static Step running(@Nullable String after, @Nullable Step known) {
+		boolean failed = known != null && known.phase == Phase.DUE;
+		return new Step(Kind.RUN, Phase.DUE, after, (known != null && failed) ? known.text : null,
+				(known != null && failed) ? known.attempts : 0, 0, NEVER);
+	}
+
+	/** Returns what becomes of it when its time has come. */
+	Step due(long now) {
+		return new Step(this.kind, (this.kind == Kind.RUN) ? Phase.DUE : Phase.DONE, this.after, this.text,
+				this.attempts, now, 0);
+	}
+
+	/** Returns what becomes of it when what it waits for has come. */
+	Step ended(Phase how, @Nullable String result, long now) {
+		return new Step(this.kind, how, this.after, result, 0, now, Math.max(0, now - this.time));
+	}
+
+	Step at(long now) {
+		return new Step(this.kind, this.phase, this.after, this.text, this.attempts, now, this.millis);
+	}
+
+	Step unordered() {
+		return new Step(this.kind, this.phase, null, this.text, this.attempts, this.time, this.millis);
+	}
+
+	Step withoutResult() {
+		return isDone() ? new Step(this.kind, this.phase, this.after, null, this.attempts, this.time, this.millis)
+				: this;
+	}
+
+	boolean isDone() {
+		return this.phase == Phase.DONE;
+	}
+
+	boolean isWaiting() {
+		return this.phase == Phase.WAITING;
+	}
+
+	/** Returns whether an attempt has begun, whose end is not stored. */
+	boolean isRunning() {
+		return this.phase == Phase.DUE && this.millis == NEVER;
+	}
+
+	/** An answer replaces a message that its method can't read. */
+	boolean takesAnswers() {
+		return this.kind == Kind.ANSWER || (this.kind == Kind.MESSAGE && isDone());
+	}
+
+	/** Returns whether this may be an answer that the method has not come to. */
+	boolean isEarlyAnswer() {
+		return this.kind == Kind.ANSWER && isDone() && this.after == null && this.text != null;
+	}
+
+	/** Returns when it is due, if it waits. */
+	long end() {
+		return (this.millis == NEVER) ? NEVER : this.time + this.millis;
+	}
+
+	/** Returns what is left of its time, which may have been set back since it began. */
+	long left(long now) {
+		return Math.max(0, Math.min(this.millis, end() - now));
+	}
+
+	/** Returns why the work is still here, or {@code null} if the step is done. */
+	@Nullable String reason() {
+		if (isDone()) {
+			return null;
+		}
+		String failure = (this.text != null) ? Failure.parse(this.text).reason() : null;
+		if (this.attempts > 0) {
+			failure = "attempt %s failed: %s".formatted(this.attempts, failure);
+		}
+		if (isRunning()) {
+			return "has been running since " + Instant.ofEpochMilli(this.time)
+					+ ((failure != null) ? "; " + failure : "");
+		}
+		return (failure != null) ? failure
+				: this.kind.waits + ((this.millis != NEVER) ? " until " + Instant.ofEpochMilli(end()) : "");
+	}
+
+	int length() {
+		return (this.text != null) ? this.text.length() : 0;
+	}
+
+	/** Only a {@link NewerCommand} stores the last two. */
+	enum Kind {
+
+		RUN("waits"), SLEEP("waits"), ANSWER("waits for an answer"), MESSAGE("waits for a message"),
+		CHILD("waits for its child");
+
+		private final String waits;
+
+		Kind(String waits) {
+			this.waits = waits;
+		}
+
+	}
+
+	enum Phase {
+
+		/** Waits for its time, or for something from outside. */
+		WAITING,
+
+		/** Is to be run, usually again. */
+		DUE,
+
+		/** Has failed for the last time. */
+		FAILED,
+
+		DONE
+
+	}
+
+}

@@ -1,0 +1,218 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+
+/**
+ * The steps of one run of a {@link Durable @Durable} method. What they returned is found
+ * by their names, so each step needs its own: in a loop, add the element to it. A release
+ * may add, remove and reorder steps while workflows are in progress, but a renamed step
+ * runs again.
+ * <p>
+ * While a method waits, it does not run: its steps leave it with an {@link Error}, which
+ * it must not catch. For a unit test of the method, use {@link TestSteps}.
+ * <p>
+ * The methods that return {@code Steps} leave these unchanged, and can be combined:
+ * {@code steps.attempts(3).timeout(limit).run(...)}.
+ *
+ * @since 0.1.0
+ */
+public interface Steps {
+
+	/** Returns the id of the workflow. */
+	default String id() {
+		throw unsupported();
+	}
+
+	/**
+	 * Runs a step, or returns what it returned before. The result is stored before this
+	 * returns. If the step throws an exception, it is run again after pauses that grow
+	 * from a second to a minute.
+	 * @param name name of the step, of 1 to 100 characters
+	 * @param type class of the result: whatever a log entry may be, such as a string, a
+	 * number, an enum or a record. For a generic class, pass a {@link TypeReference}
+	 * @param step what to do. A transaction of the application has to end in it
+	 * @throws StepFailedException if it has thrown after as many {@link #attempts} as it
+	 * has
+	 */
+	<R extends @Nullable Object> R run(String name, Class<R> type, StepCall<? extends R> step);
+
+	/**
+	 * Runs a step whose result has a generic type: {@code new TypeReference<List<Seat>>()
+	 * {}}.
+	 */
+	default <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
+		throw unsupported();
+	}
+
+	/** Runs a step without a result. */
+	@SuppressWarnings("NullAway")
+	default void run(String name, StepAction step) {
+		run(name, Void.class, (key) -> {
+			step.run(key);
+			return null;
+		});
+	}
+
+	/**
+	 * Returns the same steps with a limit: {@code steps.attempts(3).run(...)}. Without
+	 * it, a step is run until it succeeds, or the workflow is cancelled.
+	 * @param most how often a step is run before it fails
+	 */
+	Steps attempts(int most);
+
+	/**
+	 * Returns the same steps with an exception that is not retried. A step fails at once
+	 * if it throws one of this class, or one that is caused by it. Call it once for each
+	 * class.
+	 */
+	default Steps failOn(Class<? extends Throwable> type) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the same steps with other pauses between attempts. Each is twice as long as
+	 * the one before, up to the longest, and varies at random by a quarter.
+	 */
+	default Steps pauses(Duration first, Duration longest) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the same steps with a time limit for each attempt, which then runs on a
+	 * separate thread. That is interrupted when the time is over or the workflow is
+	 * cancelled, and the attempt fails with a
+	 * {@link java.util.concurrent.TimeoutException}. If it ignores the interrupt, it may
+	 * still take effect later.
+	 */
+	default Steps timeout(Duration limit) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the same steps, each of which runs in a transaction of the application's
+	 * database that also stores its result. So what it does there takes effect exactly
+	 * once, if all nodes share that database.
+	 */
+	default Steps inTransaction() {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the same steps with a limit for {@link #all}: so many branches are in
+	 * progress at most. One that waits counts, too.
+	 */
+	default Steps atOnce(int most) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the same steps with a limit for {@link #all}: so many attempts and children
+	 * of its branches begin within a second at most.
+	 */
+	default Steps perSecond(int most) {
+		throw unsupported();
+	}
+
+	/**
+	 * Waits, and needs no thread meanwhile.
+	 * @param name name of the step, of 1 to 100 characters
+	 */
+	void sleep(String name, Duration time);
+
+	/**
+	 * Waits for an {@linkplain DurableWork#answer answer}, for as long as it takes.
+	 * @param name name of the answer, of 1 to 100 characters
+	 * @param type class of the answer
+	 */
+	<R> R await(String name, Class<R> type);
+
+	/**
+	 * Waits for an answer for some time.
+	 * @return answer, or nothing if there was none in time
+	 */
+	<R> Optional<R> await(String name, Class<R> type, Duration atMost);
+
+	/**
+	 * Waits for the next {@linkplain DurableWork#send message} of a name, for as long as
+	 * it takes. Unlike other steps, it may be called again with the same name.
+	 * @param name name of the messages, of 1 to 100 characters
+	 */
+	default <R> R next(String name, Class<R> type) {
+		throw unsupported();
+	}
+
+	/**
+	 * Waits for the next message of a name for some time.
+	 * @return message, or nothing if there was none in time. A later one is kept for the
+	 * next call
+	 */
+	default <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
+		throw unsupported();
+	}
+
+	/**
+	 * Runs another durable method as a child, and waits for its result without a thread.
+	 * The child's id is that of this workflow, a slash, and the name of the step. If this
+	 * workflow ends without its result, it is undone. Attempts and timeouts belong to its
+	 * own steps.
+	 * @param name name of the step, of 1 to 100 characters
+	 * @param type class of the result, {@code Void.class} if it is not needed
+	 * @throws StepFailedException if the child has failed or was cancelled
+	 */
+	default <B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
+			Class<R> type) {
+		throw unsupported();
+	}
+
+	/** Runs a child by the name of its method, such as {@code quotes.find}. */
+	default <R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns whether steps that a release adds here apply to this workflow: false if an
+	 * earlier release has taken it past this place, and so whenever it has stored steps
+	 * that the method has not come to yet. It can't be called in a branch.
+	 * @param name name of the change, of 1 to 100 characters
+	 */
+	default boolean added(String name) {
+		throw unsupported();
+	}
+
+	/**
+	 * Runs several branches at the same time, each with its own steps, and waits for all.
+	 * If one waits or is repeated, it continues after the others have ended or wait, too.
+	 */
+	default void all(Runnable... branches) {
+		all(List.of(branches), (branch) -> {
+			branch.run();
+			return null;
+		});
+	}
+
+	/**
+	 * Runs a branch for each element at the same time.
+	 * @return what the branches have returned, in the order of the elements
+	 */
+	<E, R extends @Nullable Object> List<R> all(Collection<E> elements, Function<? super E, ? extends R> branch);
+
+	/**
+	 * Adds a step that runs if the workflow is {@linkplain DurableWork#cancel cancelled}
+	 * later. The one that was added last runs first. If it fails after as many
+	 * {@link #attempts} as it has, the workflow has failed, and a retry runs it again.
+	 * @param name name of the step, of 1 to 100 characters
+	 */
+	void onCancel(String name, StepAction step);
+
+	private UnsupportedOperationException unsupported() {
+		return new UnsupportedOperationException("%s was written for an earlier release".formatted(getClass()));
+	}
+
+}

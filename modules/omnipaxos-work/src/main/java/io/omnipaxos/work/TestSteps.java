@@ -1,0 +1,339 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Function;
+
+import io.omnipaxos.work.Step.Kind;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Steps for a unit test of a {@link Durable @Durable} method, without any node:
+ * <pre class="code">
+ * TestSteps steps = new TestSteps().answer("approval", true);
+ * Receipt receipt = new Orders(bank, warehouse).fulfil(order, steps);
+ * assertThat(steps.names()).containsExactly("pay", "cool off", "approval", "ship");
+ * </pre>
+ * <p>
+ * Steps run one after the other, and waiting takes no time. One that throws is run again
+ * at once, as often as its attempts allow. What it returns has been stored and read, as
+ * it is when the method continues on another node. Timeouts, limits and transactions have
+ * no effect, and children don't run: give their results as answers.
+ *
+ * @since 0.1.0
+ */
+public final class TestSteps implements Steps {
+
+	/** Attempts after which a step that has no limit is not expected to succeed. */
+	private static final int MANY = 100;
+
+	private final Map<String, Object> answers = new HashMap<>();
+
+	private final Map<String, Queue<Optional<Object>>> messages = new HashMap<>();
+
+	/** Changes that the workflow has passed. */
+	private final Set<String> passed = new HashSet<>();
+
+	private final Names names = new Names();
+
+	/** Names of the steps that have failed for the last time. */
+	private final Set<String> failed = new HashSet<>();
+
+	private final Thread thread = Thread.currentThread();
+
+	/** Name of the step that is running, if one is. */
+	private @Nullable String running;
+
+	/** The steps for a cancelled work run. */
+	private boolean undoing;
+
+	private String id = "test";
+
+	private int forks;
+
+	/** Has what steps with other options share. */
+	private final TestSteps first;
+
+	private final Options options;
+
+	private final Values values;
+
+	/** Creates steps without answers, for a method that this thread calls. */
+	public TestSteps() {
+		this(null, Options.DEFAULT, Values.DEFAULT);
+	}
+
+	/** Creates steps for an application that has its own mapper for entries. */
+	public TestSteps(JsonMapper mapper) {
+		this(null, Options.DEFAULT, new Values(mapper));
+	}
+
+	private TestSteps(@Nullable TestSteps first, Options options, Values values) {
+		this.first = (first != null) ? first : this;
+		this.options = options;
+		this.values = values;
+	}
+
+	private TestSteps with(Options other) {
+		return new TestSteps(this.first, other, this.values);
+	}
+
+	/** Sets the id of the workflow, which is "test" otherwise. */
+	public TestSteps withId(String id) {
+		this.first.id = id;
+		return this;
+	}
+
+	/**
+	 * Adds an answer that the method awaits, or the result of a child. For a child that
+	 * fails, pass its exception.
+	 */
+	public TestSteps answer(String name, Object value) {
+		this.first.answers.put(name, value);
+		return this;
+	}
+
+	/**
+	 * Adds a message.
+	 * @param value the message, or {@code null} to let one wait for it time out
+	 */
+	public TestSteps send(String name, @Nullable Object value) {
+		this.first.messages.computeIfAbsent(name, (any) -> new ArrayDeque<>()).add(Optional.ofNullable(value));
+		return this;
+	}
+
+	/** Has {@link #added} return false for a change. */
+	public TestSteps past(String name) {
+		this.first.passed.add(name);
+		return this;
+	}
+
+	/** Returns the names of the steps so far, in their order. */
+	public List<String> names() {
+		return this.first.names.steps();
+	}
+
+	/** Runs what the method has added for the case that it is cancelled. */
+	public void cancel() {
+		this.first.undoing = true;
+		this.first.names.compensations().forEach((step) -> {
+			boolean isNew = this.first.names.add(step.name(), Kind.RUN) == null;
+			if (this.first.failed.remove(step.name()) || isNew) {
+				with(step.options()).run(step.name(), step.step());
+			}
+		});
+		this.first.undoing = false;
+	}
+
+	@Override
+	public String id() {
+		return this.first.id;
+	}
+
+	@Override
+	public <R extends @Nullable Object> R run(String name, Class<R> type, StepCall<? extends R> step) {
+		return Values.cast(step(name, type, step));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
+		return Values.cast(step(name, type.getType(), step));
+	}
+
+	private @Nullable Object step(String name, Type type, StepCall<?> step) {
+		enter(name, Kind.RUN);
+		this.values.check(type);
+		this.first.running = name;
+		try {
+			return this.values.read(type, this.values.writeResult(type, attempt(name, step)));
+		}
+		finally {
+			this.first.running = null;
+		}
+	}
+
+	private @Nullable Object attempt(String name, StepCall<?> step) {
+		for (int attempt = 1;; attempt++) {
+			try {
+				return step.run("key of " + name);
+			}
+			catch (Exception ex) {
+				if (this.options.isLast(attempt, ex)) {
+					this.first.failed.add(name);
+					throw new StepFailedException(name, Failure.of(ex).text());
+				}
+				if (attempt == MANY) {
+					throw new AssertionError(
+							"The step '%s' has no limit of attempts, and would be run until it succeeds"
+								.formatted(name),
+							ex);
+				}
+			}
+		}
+	}
+
+	@Override
+	public Steps attempts(int most) {
+		return with(this.options.withAttempts(most));
+	}
+
+	@Override
+	public Steps failOn(Class<? extends Throwable> type) {
+		return with(this.options.withFatal(type));
+	}
+
+	@Override
+	public Steps pauses(Duration first, Duration longest) {
+		return with(this.options.withPauses(first, longest));
+	}
+
+	@Override
+	public Steps timeout(Duration limit) {
+		return with(this.options.withTimeout(limit));
+	}
+
+	@Override
+	public Steps inTransaction() {
+		return with(this.options.inTransaction());
+	}
+
+	@Override
+	public Steps atOnce(int most) {
+		return with(this.options.withAtOnce(most));
+	}
+
+	@Override
+	public Steps perSecond(int most) {
+		return with(this.options.withPerSecond(most));
+	}
+
+	@Override
+	public void sleep(String name, Duration time) {
+		enter(name, Kind.SLEEP);
+	}
+
+	@Override
+	public <R> R await(String name, Class<R> type) {
+		return await(name, type, Duration.ZERO).orElseThrow(() -> new IllegalStateException(
+				"The method awaits '%s': add it with answer(\"%s\", ...)".formatted(name, name)));
+	}
+
+	@Override
+	public <R> Optional<R> await(String name, Class<R> type, Duration atMost) {
+		enter(name, Kind.ANSWER);
+		return Optional.ofNullable(this.first.answers.get(name)).map((answer) -> stored(answer, type));
+	}
+
+	private <R> R stored(Object value, Class<R> type) {
+		return Values.cast(this.values.read(type, this.values.write(value)));
+	}
+
+	@Override
+	public <R> R next(String name, Class<R> type) {
+		return next(name, type, Duration.ZERO).orElseThrow(() -> new IllegalStateException(
+				"The method waits for another '%s': add it with send(\"%s\", ...)".formatted(name, name)));
+	}
+
+	@Override
+	public <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
+		Names.check(name);
+		checkCaller(name);
+		check(this.first.names.add(this.first.names.nextMessage(name), Kind.MESSAGE));
+		check((this.first.names.count() > Limits.DEFAULT.steps()) ? Limits.DEFAULT.tooManySteps() : null);
+		Queue<Optional<Object>> sent = this.first.messages.getOrDefault(name, new ArrayDeque<>());
+		return sent.isEmpty() ? Optional.empty() : sent.remove().map((message) -> stored(message, type));
+	}
+
+	@Override
+	public <B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
+			Class<R> type) {
+		return Values.cast(child(name, type));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type) {
+		return Values.cast(child(name, type));
+	}
+
+	private @Nullable Object child(String name, Class<?> type) {
+		enter(name, Kind.CHILD);
+		Object result = this.first.answers.get(name);
+		if (result instanceof Throwable thrown) {
+			throw new StepFailedException(name, Failure.of(thrown).text());
+		}
+		if (result == null && type != Void.class) {
+			throw new IllegalStateException(
+					"The method calls the child '%s': add its result with answer(\"%s\", ...)".formatted(name, name));
+		}
+		return result;
+	}
+
+	@Override
+	public boolean added(String name) {
+		checkCaller(name);
+		check((this.first.forks > 0) ? Names.addedInBranch(name) : null);
+		return !this.first.passed.contains(name);
+	}
+
+	@Override
+	public <E, R extends @Nullable Object> List<R> all(Collection<E> elements,
+			Function<? super E, ? extends R> branch) {
+		List<R> results = new ArrayList<>();
+		List<RuntimeException> failures = new ArrayList<>();
+		for (E element : elements) {
+			this.first.forks++;
+			try {
+				results.add(branch.apply(element));
+			}
+			catch (RuntimeException ex) {
+				failures.add(ex);
+			}
+			finally {
+				this.first.forks--;
+			}
+		}
+		if (!failures.isEmpty()) {
+			throw failures.get(0);
+		}
+		return results;
+	}
+
+	@Override
+	public void onCancel(String name, StepAction step) {
+		checkCaller(name);
+		check(this.first.names.addCompensation(name, this.options, step));
+	}
+
+	private void enter(String name, Kind kind) {
+		Names.check(name);
+		checkCaller(name);
+		if (!this.first.undoing) {
+			check(this.first.names.add(name, kind));
+		}
+	}
+
+	private void checkCaller(String name) {
+		check((Thread.currentThread() != this.first.thread) ? Names.otherThread(name) : null);
+		check((this.first.running != null) ? Names.nested(this.first.running, name) : null);
+	}
+
+	/** Throws what methods don't catch, as on a node. */
+	private static void check(@Nullable String wrong) {
+		if (wrong != null) {
+			throw new AssertionError(wrong);
+		}
+	}
+
+}

@@ -1,0 +1,151 @@
+package io.omnipaxos.work;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Threads for the application's code. None of them serves two works, so that no
+ * thread-local value passes from one to another.
+ */
+final class Threads {
+
+	private static final int VIRTUAL = 10_000;
+
+	private static final int PLATFORM = 200;
+
+	private static final String NAME = "omnipaxos-work-";
+
+	private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+	private final Factories platform = new Factories(platform(false), platform(true), PLATFORM);
+
+	/**
+	 * Platform threads, because steps that compute may occupy all carriers of virtual
+	 * ones. It adds threads while these wait for futures: a thread for each of thousands
+	 * of callbacks would keep the node from everything else.
+	 */
+	private final Executor callbacks = new ForkJoinPool(PLATFORM, (pool) -> {
+		ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+		thread.setName(NAME + "callback");
+		thread.setContextClassLoader(this.loader);
+		return thread;
+	}, null, true);
+
+	private final AtomicInteger branches = new AtomicInteger();
+
+	private volatile Factories factories = virtualOrPlatform();
+
+	/** Chooses virtual threads if there are any, or platform threads. */
+	void useVirtual(boolean virtual) {
+		this.factories = virtual ? virtualOrPlatform() : this.platform;
+	}
+
+	private Factories virtualOrPlatform() {
+		try {
+			return new Factories(virtual(false), virtual(true), VIRTUAL);
+		}
+		catch (ReflectiveOperationException ex) {
+			return this.platform;
+		}
+	}
+
+	private static ThreadFactory virtual(boolean inheriting) throws ReflectiveOperationException {
+		Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+		Class<?> type = Class.forName("java.lang.Thread$Builder");
+		type.getMethod("name", String.class, long.class).invoke(builder, NAME, 0);
+		type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, inheriting);
+		return (ThreadFactory) type.getMethod("factory").invoke(builder);
+	}
+
+	private static ThreadFactory platform(boolean inheriting) {
+		return (task) -> {
+			Thread thread = new Thread(null, task, NAME + "thread", 0, inheriting);
+			thread.setDaemon(true);
+			return thread;
+		};
+	}
+
+	/** Returns how many works run at the same time, and how many branches of them. */
+	int atOnce() {
+		return this.factories.atOnce();
+	}
+
+	/** Returns what completes the futures of users, whose callbacks may wait. */
+	Executor callbacks() {
+		return this.callbacks;
+	}
+
+	/** Starts a thread for a run, which inherits nothing. */
+	void startRun(Runnable run) {
+		start(this.factories.runs(), run);
+	}
+
+	/** Starts a thread that does not have to wait for steps that compute. */
+	void startUrgent(Runnable task) {
+		start(this.platform.runs(), task);
+	}
+
+	/** Starts a further thread for the step that calls this. */
+	Thread startHelper(Runnable task) {
+		return start(this.factories.helpers(), task);
+	}
+
+	/**
+	 * Returns threads for the branches of one run. They are used again, because thousands
+	 * of short branches may follow each other, so they inherit nothing.
+	 */
+	ExecutorService forBranches() {
+		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				(task) -> create(this.factories.runs(), task));
+	}
+
+	/**
+	 * Runs branches on one of the threads of their run.
+	 * @return future of their end, or {@code null} if this node runs too many
+	 */
+	@Nullable CompletableFuture<Void> startBranch(ExecutorService ofRun, Runnable task) {
+		if (this.branches.incrementAndGet() > atOnce()) {
+			this.branches.decrementAndGet();
+			return null;
+		}
+		try {
+			return CompletableFuture.runAsync(task, ofRun)
+				.whenComplete((nothing, failure) -> this.branches.decrementAndGet());
+		}
+		catch (OutOfMemoryError ex) {
+			this.branches.decrementAndGet();
+			return null;
+		}
+	}
+
+	private Thread start(ThreadFactory factory, Runnable task) {
+		Thread thread = create(factory, task);
+		thread.start();
+		return thread;
+	}
+
+	private Thread create(ThreadFactory factory, Runnable task) {
+		Thread thread = factory.newThread(task);
+		thread.setContextClassLoader(this.loader);
+		return thread;
+	}
+
+	/**
+	 * One kind of threads.
+	 *
+	 * @param helpers these inherit the inheritable thread-local values of their caller
+	 */
+	private record Factories(ThreadFactory runs, ThreadFactory helpers, int atOnce) {
+	}
+
+}

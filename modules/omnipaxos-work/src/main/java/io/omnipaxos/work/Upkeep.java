@@ -1,0 +1,153 @@
+package io.omnipaxos.work;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.NewerCommand.Limit;
+import io.omnipaxos.work.WorkCommand.Pause;
+import io.omnipaxos.work.WorkEvent.Assigned;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a worker does every second. None of it waits for the cluster. */
+final class Upkeep {
+
+	private static final Logger logger = LoggerFactory.getLogger(Upkeep.class);
+
+	/** Results must not wait for the reports of thousands of slow steps. */
+	private static final int MAX_REPORTS = 200;
+
+	private static final int MAX_SHARED = 2000;
+
+	private final Replicated<WorkTable> table;
+
+	private final Setup setup;
+
+	private final long worker;
+
+	private final RunQueue runs;
+
+	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+	private volatile boolean limitsSet;
+
+	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunQueue runs, boolean limitsSet) {
+		this.table = table;
+		this.setup = setup;
+		this.worker = worker;
+		this.runs = runs;
+		this.limitsSet = limitsSet;
+	}
+
+	/**
+	 * Sets the limits of the methods of this node.
+	 * @return future that is false if that has to wait for the upgrade of other nodes
+	 */
+	static CompletableFuture<Boolean> setLimits(Replicated<WorkTable> table, Setup setup) {
+		List<Limit> own = setup.methods.values().stream().map(BeanMethod::limit).toList();
+		return table.read((works) -> {
+			List<Limit> changed = own.stream().filter((limit) -> !limit.isSetIn(works)).toList();
+			return Map.entry(changed.isEmpty() || works.isUpgraded(), changed);
+		})
+			.thenCompose((found) -> !found.getKey() ? CompletableFuture.completedFuture(false)
+					: CompletableFuture
+						.allOf(found.getValue().stream().map(table::submit).toArray(CompletableFuture<?>[]::new))
+						.thenApply((all) -> true));
+	}
+
+	/**
+	 * Does it, unless the previous turn is not over.
+	 * @param upgraded whether a {@link NewerCommand} may be submitted
+	 */
+	void run(boolean upgraded) {
+		if (!this.last.isDone()) {
+			return;
+		}
+		List<CompletableFuture<?>> tasks = new ArrayList<>();
+		if (!this.limitsSet && upgraded) {
+			tasks.add(setLimits(this.table, this.setup).thenAccept((set) -> this.limitsSet = set));
+		}
+		tasks.add(noticeCancellations());
+		tasks.add(share());
+		this.setup.runs.values()
+			.stream()
+			.flatMap((run) -> run.attempts.stream())
+			.takeWhile((attempt) -> tasks.size() < MAX_REPORTS)
+			.forEach((attempt) -> attempt.report(upgraded, (command) -> tasks.add(this.table.submit(command))));
+		this.last = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
+			.whenComplete((nothing, failure) -> {
+				if (failure != null) {
+					logger.debug("The cluster does not answer at the moment", failure);
+				}
+			});
+	}
+
+	/** Steps with a timeout are interrupted when their work is cancelled. */
+	private CompletableFuture<?> noticeCancellations() {
+		List<Journal> timed = this.setup.runs.values()
+			.stream()
+			.filter((run) -> !run.cancelled.isDone() && run.attempts.stream().anyMatch(Attempt::hasTimeout))
+			.toList();
+		if (timed.isEmpty()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.table.readLocal((works) -> timed.stream().filter((run) -> {
+			Work work = works.works().get(run.work.id());
+			return work != null && work.cancelling;
+		}).toList()).thenAccept((cancelled) -> cancelled.forEach(Journal::cancel));
+	}
+
+	/** Gives back works that wait for a thread while other nodes have free ones. */
+	private CompletableFuture<?> share() {
+		List<Assigned> queued = this.runs.queued(MAX_SHARED);
+		if (queued.isEmpty()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.table.readLocal((works) -> surplus(works, queued))
+			.thenCompose((surplus) -> CompletableFuture.allOf(surplus.stream()
+				.filter(this.runs::withdraw)
+				.map(this::giveBack)
+				.toArray(CompletableFuture<?>[]::new)));
+	}
+
+	private CompletableFuture<?> giveBack(Assigned run) {
+		Command<WorkTable, ?> again = new Pause(run.id(), run.turn(), true, true);
+		return CompletableFuture.completedFuture(again)
+			.thenCompose(this.table::submit)
+			.whenComplete((next, failure) -> this.runs.end(run, failure));
+	}
+
+	private List<Assigned> surplus(WorkTable works, List<Assigned> queued) {
+		Map<Long, Integer> loads = new HashMap<>();
+		works.workers().forEach((number, other) -> {
+			if (number == this.worker || other.works().size() < this.setup.threads.atOnce()) {
+				loads.put(number, other.works().size());
+			}
+		});
+		List<Assigned> surplus = new ArrayList<>();
+		for (Assigned run : queued) {
+			Work work = works.work(run.id(), run.turn());
+			// A pause would reset the count of its crashes.
+			if (work != null && (work.starts == null || work.starts.isEmpty())) {
+				works.workers()
+					.entrySet()
+					.stream()
+					.filter((other) -> other.getValue().methods().contains(work.method) && loads
+						.getOrDefault(other.getKey(), Integer.MAX_VALUE) < loads.getOrDefault(this.worker, 0) - 1)
+					.findFirst()
+					.ifPresent((other) -> {
+						loads.merge(other.getKey(), 1, Integer::sum);
+						loads.merge(this.worker, -1, Integer::sum);
+						surplus.add(run);
+					});
+			}
+		}
+		return surplus;
+	}
+
+}

@@ -1,0 +1,325 @@
+package io.omnipaxos.work;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.omnipaxos.objects.internal.json.Flaw;
+import io.omnipaxos.objects.internal.json.JsonCodec;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Arguments, results and answers as JSON, as log entries are. The application's mapper
+ * only writes what the default one can't, because the previous release reads everything
+ * with the default one.
+ */
+final class Values {
+
+	private static final Codecs STANDARD = new Codecs(null, false);
+
+	static final Values DEFAULT = new Values(null);
+
+	/** Begins the JSON that the application's mapper has written. */
+	private static final String OWN = "\t";
+
+	/** Begins JSON in which the default mapper has written constants by their names. */
+	private static final String BY_NAME = " ";
+
+	/** Ends the JSON of a result that its step's type would not restore. */
+	private static final String NEEDS_TYPE = "\r";
+
+	private static final ObjectReader TREES = JsonMapper.shared()
+		.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+
+	private final @Nullable Codecs own;
+
+	Values(@Nullable JsonMapper mapper) {
+		this.own = (mapper != null) ? new Codecs(mapper, false) : null;
+	}
+
+	/**
+	 * Checks that objects of a type can be stored, if there are any.
+	 * @throws IllegalArgumentException if not, and why
+	 */
+	void check(Type type) {
+		if (!isVoid(type)) {
+			codecs(type).of(type);
+		}
+	}
+
+	/** Returns whether a type does not say what its values contain. */
+	private static boolean isVague(Type type) {
+		return type instanceof Class<?> raw && (raw.isArray() ? isVague(raw.getComponentType())
+				: raw == Object.class || raw == Number.class || raw.getTypeParameters().length > 0);
+	}
+
+	/**
+	 * Writes the result of a step. One that would not come back as it was, because its
+	 * type is vague, is written all the same, as its step must not run again.
+	 */
+	@Nullable String writeResult(Type type, @Nullable Object value) {
+		if (value == null || !isVague(type)) {
+			return write(type, value);
+		}
+		try {
+			return write(type, value, false);
+		}
+		catch (IllegalArgumentException ex) {
+			return writeUnchecked(value) + NEEDS_TYPE;
+		}
+	}
+
+	private String writeUnchecked(Object value) {
+		try {
+			// Also has the names of subtypes.
+			return write(value, false);
+		}
+		catch (IllegalArgumentException ex) {
+			return BY_NAME + new String(STANDARD.of(Object.class).encodePresent(value), StandardCharsets.UTF_8);
+		}
+	}
+
+	/** Returns whether a result can only be read with a more exact type than it had. */
+	static boolean needsType(@Nullable String json) {
+		return json != null && json.endsWith(NEEDS_TYPE);
+	}
+
+	static String askForType(Type vague) {
+		return ("%s.class does not say what the result of the step contains, which would come back as something else."
+				+ " Pass the exact class, or a type such as new TypeReference<List<Seat>>() {}, which also reads the"
+				+ " stored result")
+			.formatted(vague.getTypeName());
+	}
+
+	private static boolean isVoid(Type type) {
+		return type == Void.class || type == void.class;
+	}
+
+	private Codecs codecs(Type type) {
+		try {
+			STANDARD.of(type);
+			return STANDARD;
+		}
+		catch (IllegalArgumentException ex) {
+			if (this.own == null) {
+				throw ex;
+			}
+			return this.own;
+		}
+	}
+
+	/**
+	 * Writes an argument or a result. If a number can't keep its class, it is written as
+	 * by the previous release, because a refusal comes after the step has run.
+	 */
+	@Nullable String write(Type type, @Nullable Object value) {
+		try {
+			return (value != null) ? write(type, value, false) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			if (codecs(type) != STANDARD) {
+				throw ex;
+			}
+			return new String(JsonCodec.of(type).encode(Objects.requireNonNull(value)), StandardCharsets.UTF_8);
+		}
+	}
+
+	private String write(Type type, Object value, boolean sorted) {
+		try {
+			return (sorted ? STANDARD.sorted() : STANDARD).write(type, value);
+		}
+		catch (IllegalArgumentException ex) {
+			if (this.own == null) {
+				throw ex;
+			}
+			return OWN + (sorted ? this.own.sorted() : this.own).write(type, value);
+		}
+	}
+
+	/**
+	 * Writes an answer or a message. Every JVM writes equal ones alike, as a repetition
+	 * is recognized by its JSON.
+	 */
+	String write(Object value) {
+		return write(value, true);
+	}
+
+	/**
+	 * Writes a value that the reader may know as its sealed interface, and so needs the
+	 * name of its class.
+	 */
+	private String write(Object value, boolean sorted) {
+		if (value instanceof JsonNode tree) {
+			return BY_NAME + tree;
+		}
+		if (value instanceof Collection<?> elements) {
+			return writeAll(elements, sorted);
+		}
+		return write(typeOf(value), value, sorted);
+	}
+
+	/** Returns the class with which an answer or a message is written and compared. */
+	static Class<?> typeOf(Object value) {
+		if (value instanceof Collection<?>) {
+			return (value instanceof Set<?>) ? Set.class : List.class;
+		}
+		return (value instanceof Enum<?> constant) ? constant.getDeclaringClass() : family(value.getClass());
+	}
+
+	/**
+	 * Returns whether two texts only differ in the order of sets and maps, or the classes
+	 * of numbers. Only the type tells sets from lists, and its {@code equals} alone may
+	 * ignore fields.
+	 */
+	boolean isOtherForm(Class<?> type, String one, String other) {
+		try {
+			JsonNode first = TREES.readTree(one);
+			JsonNode second = TREES.readTree(other);
+			return !one.equals(other) && (first.equals(second) || (unordered(first).equals(unordered(second))
+					&& Objects.equals(readWithoutClasses(type, one), readWithoutClasses(type, other))));
+		}
+		catch (JacksonException | IllegalArgumentException ex) {
+			// What this type can't read is another value.
+			return false;
+		}
+	}
+
+	/** Tabs after a number tell its class. */
+	private @Nullable Object readWithoutClasses(Type type, String json) {
+		return read(type, json.replaceAll("(?<=\\d)\\t+", ""));
+	}
+
+	private static Object unordered(JsonNode json) {
+		if (json.isArray()) {
+			return json.valueStream().collect(Collectors.groupingBy(Values::unordered, Collectors.counting()));
+		}
+		return json.isObject() ? json.propertyStream()
+			.collect(Collectors.toMap(Map.Entry::getKey, (property) -> unordered(property.getValue()))) : json;
+	}
+
+	private String writeAll(Collection<?> elements, boolean sorted) {
+		List<String> parts = elements.stream()
+			.map((element) -> (element == null) ? "null"
+					: isBoxed(element) ? write(Object.class, element, sorted) : write(element, sorted))
+			.collect(Collectors.toCollection(ArrayList::new));
+		if (sorted && elements instanceof Set && !(elements instanceof EnumSet)
+				&& !elements.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
+			Collections.sort(parts);
+		}
+		String mark = Stream.of(OWN, BY_NAME)
+			.filter((start) -> parts.stream().anyMatch((part) -> part.startsWith(start)))
+			.findFirst()
+			.orElse("");
+		return mark + "[" + String.join(",", parts) + "]";
+	}
+
+	/** Returns whether a value is a number whose class {@code List.class} would lose. */
+	private static boolean isBoxed(Object value) {
+		return value instanceof Long || value instanceof BigDecimal || value instanceof BigInteger
+				|| value instanceof Float || value instanceof Short;
+	}
+
+	private static Class<?> family(Class<?> type) {
+		return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+			.filter((parent) -> parent.isSealed() && Modifier.isAbstract(parent.getModifiers())
+					&& parent.getClassLoader() != null)
+			.findFirst()
+			.<Class<?>>map(Values::family)
+			.orElse(type);
+	}
+
+	/** A release may have stopped using a result, which is not read then. */
+	@Nullable Object read(Type type, @Nullable String json) {
+		if (json == null || isVoid(type)) {
+			return null;
+		}
+		if (needsType(json) && isVague(type)) {
+			throw new IllegalArgumentException(askForType(type));
+		}
+		Codecs codecs = (this.own != null && json.startsWith(OWN)) ? this.own : codecs(type);
+		Object value = codecs.of(type).decode(json.getBytes(StandardCharsets.UTF_8));
+		// Jackson takes a number for the position of a constant.
+		if (value instanceof Enum<?> && json.strip().matches("\"?\\d+\"?")
+				&& !codecs.write(type, value).strip().replace("\"", "").equals(json.strip().replace("\"", ""))) {
+			throw new IllegalArgumentException("Not a %s: %s".formatted(type.getTypeName(), json.strip()));
+		}
+		return value;
+	}
+
+	/** Returns a value as the type with which it was read, which may include null. */
+	@SuppressWarnings({ "unchecked", "NullAway", "TypeParameterUnusedInFormals" })
+	static <R extends @Nullable Object> R cast(@Nullable Object value) {
+		return (R) value;
+	}
+
+	/** The codecs of one mapper. */
+	private static final class Codecs {
+
+		private final Function<Type, JsonCodec<Object>> factory;
+
+		private final Map<Type, JsonCodec<Object>> known = new ConcurrentHashMap<>();
+
+		private final @Nullable JsonMapper mapper;
+
+		/** Created for the first answer or message. */
+		private @Nullable Codecs sorted;
+
+		Codecs(@Nullable JsonMapper mapper, boolean sorted) {
+			this.mapper = mapper;
+			this.factory = JsonCodec.inOrder(mapper, sorted);
+		}
+
+		synchronized Codecs sorted() {
+			if (this.sorted == null) {
+				this.sorted = new Codecs(this.mapper, true);
+			}
+			return this.sorted;
+		}
+
+		String write(Type type, Object value) {
+			return new String(of(type).encode(value), StandardCharsets.UTF_8);
+		}
+
+		JsonCodec<Object> of(Type type) {
+			return this.known.computeIfAbsent(type, this::create);
+		}
+
+		private JsonCodec<Object> create(Type type) {
+			if (JsonMapper.shared().constructType(type).isTypeOrSubTypeOf(Future.class)) {
+				throw new IllegalArgumentException("%s can't be stored: wait for it in a step, and return its result"
+					.formatted(type.getTypeName()));
+			}
+			JsonCodec<Object> codec = this.factory
+				.apply((type instanceof Class<?> single) ? MethodType.methodType(single).wrap().returnType() : type);
+			if (!codec.flaws().isEmpty()) {
+				throw new IllegalArgumentException("%s can't be stored: %s".formatted(type.getTypeName(),
+						codec.flaws().stream().map(Flaw::toString).collect(Collectors.joining(" "))));
+			}
+			return codec;
+		}
+
+	}
+
+}

@@ -1,0 +1,206 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.Objects;
+
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.NewerCommand.Call;
+import io.omnipaxos.work.NewerCommand.Drop;
+import io.omnipaxos.work.NewerCommand.Receive;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.Unwind.Why;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps that leave their method until a time, a value or the end of a child has come.
+ */
+record Waits(Journal journal) {
+
+	static final String NOT_UPGRADED = "This needs the present release of OmniPaxos on all nodes. Complete the upgrade";
+
+	private static final String UNREADABLE = "The message waits for a release that can read it. To replace it,"
+			+ " answer '%s' with another value. %s";
+
+	private static final Logger logger = LoggerFactory.getLogger(Waits.class);
+
+	void sleep(String name, Duration time) {
+		await(enter(name, time), name, Kind.SLEEP, time);
+	}
+
+	private Branch enter(String name, @Nullable Duration time) {
+		Names.check(name);
+		if (time != null && time.compareTo(Options.LONGEST) > 0) {
+			throw new IllegalArgumentException("A workflow can't wait for %s".formatted(time));
+		}
+		return this.journal.current(name);
+	}
+
+	/** Returns a step once it is done. */
+	private Step await(Branch current, String name, Kind kind, @Nullable Duration time) {
+		Step known = this.journal.enter(current, name, kind);
+		String after = current.pass(name);
+		if (known != null && known.isDone()) {
+			return known;
+		}
+		if (known == null || (known.millis() == Step.NEVER && time != null)) {
+			this.journal.begin(current, name, after, known);
+			this.journal.store(current, name, Step.waiting(kind, after, time));
+		}
+		throw Journal.pause(current, name);
+	}
+
+	/** Returns the answer once there is one, or nothing once the time has come. */
+	@Nullable Object answer(String name, Type type, @Nullable Duration time) {
+		this.journal.values().check(type);
+		Branch current = enter(name, time);
+		this.journal.host.awaits(this.journal.work.method(), name, type);
+		String json = await(current, name, Kind.ANSWER, time).text();
+		try {
+			return this.journal.values().read(type, json);
+		}
+		catch (IllegalArgumentException ex) {
+			if (time != null && isUnused(name) && hasTimedOut(current, name, time)) {
+				drop(current, name, Objects.requireNonNull(json), ex);
+				Step left = this.journal.reload(current, name);
+				return this.journal.read(current, type, (left != null) ? left.text() : json);
+			}
+			throw this.journal.postpone(current, name, Failure.of(ex).reason());
+		}
+	}
+
+	/**
+	 * Returns whether no earlier run may have acted on a value that this one can't read.
+	 */
+	private boolean isUnused(String name) {
+		return !this.journal.isCancelling() && (this.journal.way.isOwn(name) || !this.journal.way.isPassed());
+	}
+
+	/**
+	 * An answer that can't be read stays until it is replaced, or a release can read it.
+	 * Meanwhile another step keeps the time.
+	 */
+	private boolean hasTimedOut(Branch current, String name, Duration time) {
+		String timer = Names.internal("limit " + name);
+		Step known = this.journal.work.steps().get(timer);
+		if (known == null) {
+			this.journal.store(current, timer, Step.waiting(Kind.SLEEP, null, time));
+		}
+		return known != null && known.isDone() && this.journal.isUpgraded(current);
+	}
+
+	private void drop(Branch current, String name, String json, IllegalArgumentException reason) {
+		this.journal.tell(current, new Drop(this.journal.work.id(), this.journal.turn, name, json));
+		logger.warn("The workflow '{}' ignores a value for '{}', because it has the wrong type: {}",
+				this.journal.work.label(), ForeignText.of(name), ForeignText.of(Failure.of(reason).reason()));
+	}
+
+	/** Returns the next message once there is one, or nothing once the time has come. */
+	@Nullable Object message(String topic, Type type, @Nullable Duration time) {
+		this.journal.values().check(type);
+		Branch current = enter(topic, time);
+		this.journal.host.awaits(this.journal.work.method(), topic, type);
+		current.check(this.journal.names.checkReceiver(topic, current));
+		String name = this.journal.names.nextMessage(topic);
+		Step known = this.journal.enter(current, name, Kind.MESSAGE);
+		String after = current.pass(name);
+		Step step = (known != null) ? known : receive(current, name, Step.waiting(Kind.MESSAGE, after, time));
+		if (step == null || !step.isDone()) {
+			throw Journal.pause(current, topic);
+		}
+		try {
+			return this.journal.values().read(type, step.text());
+		}
+		catch (IllegalArgumentException ex) {
+			String reason = Failure.of(ex).reason();
+			if (known != null && !isUnused(name)) {
+				throw this.journal.postpone(current, null, reason);
+			}
+			this.journal.host.awaits(this.journal.work.method(), name, type);
+			throw this.journal.postpone(current, name, UNREADABLE.formatted(name, reason));
+		}
+	}
+
+	private @Nullable Step receive(Branch current, String name, Step waiting) {
+		beginNewer(current, name, waiting);
+		try {
+			this.journal.tell(current, new Receive(this.journal.storing(name, waiting)));
+		}
+		catch (WorkRefusedException ex) {
+			throw Journal.unstorable(current, name, ex);
+		}
+		return this.journal.reload(current, name);
+	}
+
+	private void beginNewer(Branch current, String name, Step waiting) {
+		this.journal.begin(current, name, waiting.after(), null);
+		if (!this.journal.isUpgraded(current)) {
+			throw this.journal.postpone(current, null, NOT_UPGRADED);
+		}
+	}
+
+	/** Returns the result of a child once it is done. */
+	@Nullable Object call(String name, BeanMethod method, Object argument, Class<?> type) {
+		Branch current = enter(name, null);
+		Type exact = method.exact(type);
+		this.journal.values().check(exact);
+		Step known = this.journal.enter(current, name, Kind.CHILD);
+		String after = current.pass(name);
+		if (known != null && known.isDone()) {
+			try {
+				return this.journal.read(current, exact, known.text());
+			}
+			catch (Unwind unreadable) {
+				this.journal.way.stopAt(name, known);
+				throw unreadable;
+			}
+		}
+		if (known != null && known.phase() == Phase.FAILED) {
+			if (Children.TOO_LONG.equals(known.text())) {
+				throw current.leave(Why.FAILED, "The step '%s' failed: %s".formatted(name, known.text()));
+			}
+			throw new StepFailedException(name, String.valueOf(known.text()));
+		}
+		if (known == null) {
+			start(current, name, Step.waiting(Kind.CHILD, after, null), method, argument);
+		}
+		throw Journal.pause(current, name);
+	}
+
+	private void start(Branch current, String name, Step waiting, BeanMethod method, Object argument) {
+		String json = method.argument(this.journal.values(), argument);
+		beginNewer(current, name, waiting);
+		this.journal.pace(current);
+		try {
+			this.journal.tell(current, new Call(this.journal.storing(name, waiting),
+					Names.ofChild(this.journal.work.id(), name), method.name(), json));
+		}
+		catch (WorkRefusedException | IllegalArgumentException ex) {
+			throw current.leave(Why.FAILED, "The child '%s' can't be started: %s".formatted(name, ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Returns whether no earlier run has passed this place. That is stored as a sleep
+	 * that is over, which no later release has to come to.
+	 */
+	boolean added(String name) {
+		Branch current = enter(name, null);
+		current.check((current.fork != null) ? Names.addedInBranch(name) : null);
+		String decision = Names.internal("added " + name);
+		if (this.journal.work.steps().containsKey(decision)) {
+			return true;
+		}
+		// This needs no decision, because a work can't come back to a place.
+		if (this.journal.isCancelling() || this.journal.way.isPassed()) {
+			return false;
+		}
+		this.journal.checkTurn(current);
+		this.journal.store(current, decision, new Step(Kind.SLEEP, Phase.DONE, null, null, 0, 0, 0));
+		return true;
+	}
+
+}

@@ -1,0 +1,227 @@
+package io.omnipaxos.work;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/** A work as it is stored. Its steps are removed once it has ended. */
+final class Work {
+
+	/** Stands for the method itself, if a release can't read what is stored. */
+	static final String METHOD = "";
+
+	/** Stands for no worker: their numbers begin at zero. */
+	static final long NONE = -1;
+
+	/** These take four minutes: longer than most outages of other services. */
+	private static final int MANY_ATTEMPTS = 10;
+
+	/** Leaves two more starts, in which no other suspect runs on the same node. */
+	private static final int SUSPICIOUS_STARTS = 2;
+
+	String method = "";
+
+	/** As JSON. */
+	String argument = "";
+
+	/** Makes the keys of its steps unique. */
+	String key = "";
+
+	/** Identifies the trace in which it was started, or {@code null}. */
+	@Nullable Map<String, String> trace;
+
+	final Map<String, Step> steps = new TreeMap<>();
+
+	/**
+	 * How often each step was started that has not ended. It is only counted after a node
+	 * has gone that was running this work, and {@code null} before.
+	 */
+	@Nullable Map<String, Integer> starts;
+
+	State state = State.RUNNING;
+
+	/** When it came to this state. */
+	long since;
+
+	/** Number of the worker that has it. */
+	long worker = NONE;
+
+	/** Number of the worker where a step has failed last, or {@link #NONE}. */
+	long failedAt = NONE;
+
+	/**
+	 * Number of the run. What another run reports is ignored.
+	 */
+	long turn;
+
+	/** Checksum of the class that has run it last, or zero. */
+	long code;
+
+	/** A step that the run waits for may have been woken since it began. */
+	boolean woken;
+
+	boolean cancelling;
+
+	/** Its result as JSON, or why it failed. */
+	@Nullable String outcome;
+
+	/**
+	 * The steps at which it failed, which are run again when it is retried. Of a
+	 * cancelled work, those that it can't undo, which a retry accepts.
+	 */
+	final Set<String> failedSteps = new TreeSet<>();
+
+	/** Characters that are stored of it. */
+	int length;
+
+	/** The step that has started it, if it is a child. */
+	@Nullable Parent parent;
+
+	/**
+	 * Ids of its children that are not undone, and whose results it has not got, or
+	 * {@code null} if it never had any.
+	 */
+	@Nullable Set<String> children;
+
+	/** How many children each step has started, or {@code null} if it never had any. */
+	@Nullable Map<String, Integer> calls;
+
+	/** Messages that no step has taken yet, or {@code null} if there never were any. */
+	@Nullable List<Message> inbox;
+
+	/**
+	 * The keys of all its messages, or {@code null} if there never were any. The state
+	 * only keeps the latest request ids, and a work may wait for months.
+	 */
+	@Nullable Set<String> messageKeys;
+
+	static Work of(String method, String argument, @Nullable Map<String, String> trace, Applied at) {
+		Work work = new Work();
+		work.method = method;
+		work.argument = argument;
+		work.trace = trace;
+		work.key = "%x-%x".formatted(at.token(), at.seed());
+		return work;
+	}
+
+	/**
+	 * Returns the key for the next child of a step. It does not depend on the place in
+	 * the log, because a work from a backup starts its children again.
+	 */
+	String nextChildKey(String step) {
+		if (this.calls == null) {
+			this.calls = new TreeMap<>();
+		}
+		String call = this.key + " " + this.calls.merge(step, 1, Integer::sum) + " " + step;
+		return UUID.nameUUIDFromBytes(call.getBytes(StandardCharsets.UTF_8)).toString();
+	}
+
+	/** Returns a step that is known to be there. */
+	Step step(String name) {
+		return Objects.requireNonNull(this.steps.get(name), name);
+	}
+
+	Set<String> children() {
+		return (this.children != null) ? this.children : Set.of();
+	}
+
+	/** Returns whether the method waits because it can't read an answer or a message. */
+	boolean isUnreadable(String answer) {
+		return wasUnreadable(answer) && step(METHOD).isWaiting();
+	}
+
+	/** The same, also while the method tries again, or after it has succeeded. */
+	boolean wasUnreadable(String answer) {
+		Step method = this.steps.get(METHOD);
+		return method != null && answer.equals(method.after());
+	}
+
+	/** Returns whether it has been interrupted so often that it may crash its nodes. */
+	boolean isSuspect() {
+		return this.starts != null && this.starts.values().stream().anyMatch((count) -> count >= SUSPICIOUS_STARTS);
+	}
+
+	/** Another release may have another order of steps. */
+	void runBy(long release) {
+		if (this.code != release) {
+			this.steps.replaceAll((name, step) -> step.unordered());
+			this.code = release;
+		}
+	}
+
+	boolean hasEnded() {
+		return this.state == State.DONE || this.state == State.CANCELLED;
+	}
+
+	/** The node of this work has gone. Maybe one of the steps has crashed it. */
+	void interrupted() {
+		if (this.starts == null) {
+			this.starts = new TreeMap<>();
+		}
+	}
+
+	/** A step that was started has come to an end, and so the run has come further. */
+	void ended(String step) {
+		if (this.starts != null) {
+			this.starts.remove(step);
+			this.starts.remove(METHOD);
+		}
+	}
+
+	/** Returns whether it waits at a step that keeps failing. */
+	boolean keepsFailing() {
+		return waitsAfter(MANY_ATTEMPTS);
+	}
+
+	/** Returns whether it waits at a step that has failed so often. */
+	boolean waitsAfter(int attempts) {
+		return waiting().anyMatch((step) -> step.getValue().attempts() >= attempts);
+	}
+
+	/** Returns the name of the step that is due first, or {@code null}. */
+	@Nullable String next() {
+		return waiting().filter((step) -> step.getValue().millis() != Step.NEVER)
+			.min(Comparator.comparingLong((step) -> step.getValue().end()))
+			.map(Map.Entry::getKey)
+			.orElse(null);
+	}
+
+	/** A cancelled work only waits for attempts to undo it. */
+	Stream<Map.Entry<String, Step>> waiting() {
+		return this.steps.entrySet()
+			.stream()
+			.filter((step) -> step.getValue().phase() == Phase.WAITING
+					&& (!this.cancelling || step.getValue().kind() == Kind.RUN));
+	}
+
+	/**
+	 * The step of another work that waits for this one.
+	 *
+	 * @param key key of that work, whose id may be used again
+	 */
+	record Parent(String id, String key, String step) {
+	}
+
+	/** A message that was sent before the method came to it. */
+	record Message(String name, String json) {
+
+		int length() {
+			return this.name.length() + this.json.length();
+		}
+
+	}
+
+}

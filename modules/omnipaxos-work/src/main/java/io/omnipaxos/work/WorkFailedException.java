@@ -1,0 +1,17 @@
+package io.omnipaxos.work;
+
+/**
+ * A workflow has no result, because it failed or was cancelled.
+ *
+ * @since 0.1.0
+ */
+public class WorkFailedException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	/** Creates an exception. */
+	public WorkFailedException(String message) {
+		super(message);
+	}
+
+}

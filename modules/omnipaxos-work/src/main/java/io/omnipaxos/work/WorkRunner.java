@@ -1,0 +1,246 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Method;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.lock.ClusterLock;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.lock.internal.LockLoop;
+import io.omnipaxos.node.lock.internal.LockLoop.Tenure;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.WorkCommand.Join;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs methods with {@link Durable @Durable} on a node, for programs without Spring Boot:
+ * <pre class="code">
+ * OmniPaxosNode node = OmniPaxosNode.builder(config).log(ClusterLocks.log()).log(WorkRunner.log()).build();
+ * WorkRunner runner = new WorkRunner(node, ClusterLocks.on(node));
+ * runner.add(new Orders());
+ * node.start();
+ * runner.start();
+ * runner.work().start("order-17", Orders::fulfil, order);
+ * </pre>
+ *
+ * @since 0.1.0
+ */
+public final class WorkRunner {
+
+	private static final Logger logger = LoggerFactory.getLogger(WorkRunner.class);
+
+	private final OmniPaxosNode node;
+
+	private final Replicated<WorkTable> table;
+
+	private final ClusterLocks locks;
+
+	private final Setup setup;
+
+	private final DefaultDurableWork work;
+
+	private final EndedWorkers ended;
+
+	private @Nullable LockLoop loop;
+
+	/** Creates a runner on a node with the {@linkplain #log() log} of the workflows. */
+	public WorkRunner(OmniPaxosNode node, ClusterLocks locks) {
+		this(node, WorkTable.TYPE.on(node), locks, InstantSource.system());
+	}
+
+	/**
+	 * Creates one whose workflows wait by another clock, for tests that move the time.
+	 */
+	public WorkRunner(OmniPaxosNode node, ClusterLocks locks, InstantSource clock) {
+		this(node, WorkTable.TYPE.on(node, clock), locks, clock);
+	}
+
+	private WorkRunner(OmniPaxosNode node, Replicated<WorkTable> table, ClusterLocks locks, InstantSource clock) {
+		this.node = node;
+		this.table = table;
+		this.locks = locks;
+		this.setup = new Setup(clock);
+		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
+		this.work = new DefaultDurableWork(table, this.setup, node.config().server().limits().maxEntryBytes());
+	}
+
+	/** Returns the log of the workflows, to be given to the builder of each node. */
+	public static EntryType<?> log() {
+		return WorkTable.TYPE.log();
+	}
+
+	/**
+	 * Adds the methods with {@link Durable @Durable} of a bean. Call it before
+	 * {@link #start}.
+	 * @throws IllegalArgumentException if one of them can't be used, and why
+	 */
+	public void add(Object bean) {
+		Set<String> overridden = new HashSet<>();
+		for (Class<?> type = bean.getClass(); type != null; type = type.getSuperclass()) {
+			Arrays.stream(type.getDeclaredMethods())
+				.filter((method) -> method.isAnnotationPresent(Durable.class) && !method.isBridge())
+				.filter((method) -> overridden.add(method.getName() + Arrays.toString(method.getParameterTypes())))
+				.forEach((method) -> add(bean, bean.getClass(), method));
+		}
+	}
+
+	/**
+	 * Adds a method.
+	 * @param bean object to call, which may be a proxy
+	 * @param type class after which the method is named by default
+	 * @param method method that the bean has
+	 * @throws IllegalArgumentException if it can't be used, and why
+	 */
+	public void add(Object bean, Class<?> type, Method method) {
+		register(BeanMethod.of(bean, type, method, this.setup.values));
+	}
+
+	synchronized void register(BeanMethod added) {
+		Method method = added.method();
+		if (this.loop != null) {
+			throw new IllegalStateException("Add %s before the runner is started".formatted(method));
+		}
+		BeanMethod other = this.setup.methods.putIfAbsent(added.name(), added);
+		if (other != null && !other.equals(added) && other.method().equals(method)) {
+			throw new IllegalArgumentException(
+					"Two beans have %s, so its workflows can't be told apart. Give one bean a subclass"
+						.formatted(method));
+		}
+		if (other != null && !other.equals(added)) {
+			throw new IllegalArgumentException("%s and %s are both called '%s'. Set the name of one with @Durable"
+				.formatted(other.method(), method, added.name()));
+		}
+	}
+
+	/** Traces steps. Call it before {@link #start}. */
+	public void trace(StepTracing tracing) {
+		this.setup.tracing = tracing;
+	}
+
+	/**
+	 * Sets the mapper for the values that the default one can't store. Call it before
+	 * {@link #add}. It must be the same on every node.
+	 */
+	public void mapper(JsonMapper mapper) {
+		this.setup.values = new Values(mapper);
+	}
+
+	/**
+	 * Chooses virtual or platform threads for methods and steps. By default, they are
+	 * virtual if the JDK has them. Call it before {@link #start}.
+	 */
+	public void virtualThreads(boolean virtual) {
+		this.setup.threads.useVirtual(virtual);
+	}
+
+	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */
+	public void transactions(WorkTransactions transactions) {
+		this.setup.transactions = transactions;
+	}
+
+	/**
+	 * Starts a workflow whose transaction has committed. It may be repeated.
+	 * @param start what {@link WorkTransactions#defer} has got
+	 * @return future that completes once the start need not be stored any more
+	 */
+	public CompletableFuture<Void> startCommitted(String start) {
+		return this.work.startCommitted(start);
+	}
+
+	/** Returns what starts workflows and answers them. */
+	public DurableWork work() {
+		return this.work;
+	}
+
+	/** Begins to run workflows, as soon as the node can, also after it was stopped. */
+	public synchronized void start() {
+		LockLoop previous = this.loop;
+		if (previous != null && !previous.isStopping()) {
+			return;
+		}
+		this.loop = new LockLoop("run workflows", this.locks, () -> Worker.newLock(this.ended.self()), new Holder());
+		// Callers may ask for results immediately.
+		this.work.results().open(true);
+		this.loop.startAfter(previous, "omnipaxos-work");
+	}
+
+	/**
+	 * Stops running workflows. Other nodes continue each of them when its present step
+	 * has ended. Stop the node after that.
+	 * @return future that completes when no step is running
+	 */
+	public synchronized CompletableFuture<Void> stop() {
+		LockLoop ending = this.loop;
+		if (ending == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return ending.stop().thenRun(() -> ended(ending)).copy();
+	}
+
+	private synchronized void ended(LockLoop ended) {
+		// Otherwise it was started again meanwhile.
+		if (ended.equals(this.loop)) {
+			this.work.results().open(false);
+		}
+	}
+
+	private void takePart(Tenure tenure) {
+		ClusterLock lock = tenure.lock();
+		long begun = System.nanoTime();
+		// First, as workflows that were started before get their worker at once.
+		CompletableFuture<Boolean> limited = Upkeep.setLimits(this.table, this.setup);
+		CompletableFuture<Long> joined = limited
+			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.methods.keySet()))));
+		tenure.await(joined);
+		LockLoop.await(joined, Session.FAREWELL.minusNanos(System.nanoTime() - begun));
+		if (!joined.isDone()) {
+			// If the cluster still lets it join, others notice that its lock is free.
+			limited.cancel(false);
+			return;
+		}
+		if (!limited.join()) {
+			logger.warn("The limits of durable methods apply once all nodes have the present release of OmniPaxos");
+		}
+		this.ended.removePrevious(joined.join());
+		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results(),
+				limited.join());
+		try {
+			tenure.awaitEnd(() -> session.tick(this.ended));
+		}
+		finally {
+			session.close(this.table.status().condition().isUsable());
+		}
+	}
+
+	private final class Holder implements LockLoop.Holder {
+
+		/** Steps may need any of the states. */
+		@Override
+		public boolean isAble() {
+			return Replicated.allOn(WorkRunner.this.node)
+				.stream()
+				.allMatch((state) -> state.status().condition().isUsable());
+		}
+
+		/** Nothing tells this node about ends, for which callers may wait. */
+		@Override
+		public void whileUnable() {
+			WorkRunner.this.work.results().ended(null);
+		}
+
+		@Override
+		public void hold(Tenure tenure) {
+			takePart(tenure);
+		}
+
+	}
+
+}

@@ -1,0 +1,497 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.WorkEvent.Assigned;
+import io.omnipaxos.work.WorkEvent.Ended;
+import io.omnipaxos.work.WorkEvent.WorkersChanged;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/** All works of the cluster, and which node runs which of them. */
+final class WorkTable {
+
+	static final StateType<WorkTable> TYPE = StateType
+		.of(WorkTable.class, WorkCommand.class, NewerCommand.class, WorkRefusedException.class)
+		.publishing(WorkEvent.class)
+		.named("omnipaxos.work");
+
+	/** For more works, one event tells the workers to look. */
+	private static final int MAX_EVENTS = 1000;
+
+	private final transient Limits limits;
+
+	private final transient History history = new History();
+
+	private final Map<String, Work> works = new HashMap<>();
+
+	private final Map<Long, Worker> workers = new TreeMap<>();
+
+	/** Number of the worker that got a work last. */
+	private long latest = Work.NONE;
+
+	/** Works that no worker has the method for. */
+	private final Set<String> unassigned = new LinkedHashSet<>();
+
+	/** Ids of the works that wait at a step that keeps failing. */
+	private final Set<String> stuck = new LinkedHashSet<>();
+
+	/** Ids of the works that need an operator. */
+	private final Set<String> failed = new LinkedHashSet<>();
+
+	/** The steps that have been running for too long, by the ids of their works. */
+	private final Map<String, Set<String>> overdue = new TreeMap<>();
+
+	/** The limits of the methods that have any. */
+	private final Map<String, Gate> gates = new TreeMap<>();
+
+	/**
+	 * Ids of the children that are done, but whose parents have not got their results.
+	 * They keep their steps to be undone, and are not forgotten, so as not to run again.
+	 */
+	private final Set<String> unclaimed = new LinkedHashSet<>();
+
+	/** Ids of the other works that have ended, the oldest first. */
+	private final Queue<String> ended = new ArrayDeque<>();
+
+	/**
+	 * How many of these are forgotten next, or -1 if the time for that is not set.
+	 */
+	private int old = -1;
+
+	private long length;
+
+	private long lengthOfEnded;
+
+	WorkTable() {
+		this(Limits.DEFAULT);
+	}
+
+	/** Creates one for tests that reach the limits. */
+	WorkTable(Limits limits) {
+		this.limits = limits;
+	}
+
+	Map<String, Work> works() {
+		return this.works;
+	}
+
+	Map<Long, Worker> workers() {
+		return this.workers;
+	}
+
+	Map<String, Gate> gates() {
+		return this.gates;
+	}
+
+	Map<String, Set<String>> overdue() {
+		return this.overdue;
+	}
+
+	Set<String> unassigned() {
+		return this.unassigned;
+	}
+
+	Set<String> stuck() {
+		return this.stuck;
+	}
+
+	Set<String> failed() {
+		return this.failed;
+	}
+
+	Set<String> unclaimed() {
+		return this.unclaimed;
+	}
+
+	Queue<String> ended() {
+		return this.ended;
+	}
+
+	History history() {
+		return this.history;
+	}
+
+	/** Returns whether a {@link NewerCommand} may be submitted. */
+	boolean isUpgraded() {
+		return this.workers.values().stream().allMatch(Worker::isUpgraded);
+	}
+
+	/** Returns a work that was not forgotten. */
+	Work work(String id) {
+		Work work = this.works.get(id);
+		if (work == null) {
+			throw unknown(id);
+		}
+		return work;
+	}
+
+	WorkRefusedException unknown(String id) {
+		return new WorkRefusedException(
+				"There is no workflow '%s', or it ended more than %s days ago, or before %s others".formatted(id,
+						this.limits.kept().toDays(), this.limits.ended()));
+	}
+
+	/** Returns the parent of a work, unless that was forgotten. */
+	@Nullable Work parent(Work child) {
+		Work.Parent link = child.parent;
+		Work parent = (link != null) ? this.works.get(link.id()) : null;
+		return (link != null && parent != null && parent.key.equals(link.key())) ? parent : null;
+	}
+
+	/** Returns a work if this is still its turn. */
+	@Nullable Work work(String id, long turn) {
+		Work work = this.works.get(id);
+		return (work != null && work.worker != Work.NONE && work.turn == turn) ? work : null;
+	}
+
+	/** Adds a work, after {@link #checkRoom}. */
+	void add(String id, Work work, Applied at) {
+		this.works.put(id, work);
+		grow(work, id.length() + work.argument.length());
+		run(id, work, at);
+	}
+
+	void checkRoom() {
+		int open = this.works.size() - this.ended.size();
+		if (open >= this.limits.works() || this.length - this.lengthOfEnded >= this.limits.total()) {
+			throw new WorkRefusedException(
+					"Too many workflows are in progress: %s (limit %s), with %s characters (limit %s)".formatted(open,
+							this.limits.works(), this.length - this.lengthOfEnded, this.limits.total()));
+		}
+	}
+
+	/** Stores a step of a work, if there is room for it. */
+	void put(Work work, String name, Step step) {
+		Step previous = work.steps.get(name);
+		if (previous == null && work.steps.size() >= this.limits.steps()) {
+			throw new WorkRefusedException(this.limits.tooManySteps());
+		}
+		int growth = step.length() - ((previous != null) ? previous.length() : 0);
+		if (growth > 0) {
+			check(work.length + growth);
+		}
+		force(work, name, step);
+	}
+
+	/** Stores a step of a work, also beyond its limits. */
+	void force(Work work, String name, Step step) {
+		Step previous = work.steps.put(name, step);
+		grow(work, step.length() + ((previous != null) ? -previous.length() : name.length()));
+	}
+
+	void remove(Work work, String name) {
+		grow(work, -work.step(name).length() - name.length());
+		work.steps.remove(name);
+	}
+
+	/** A step that was running has ended, or waits. */
+	void stepEnded(String id, Work work, String name) {
+		work.ended(name);
+		Set<String> steps = this.overdue.get(id);
+		if (steps != null && steps.remove(name) && steps.isEmpty()) {
+			this.overdue.remove(id);
+		}
+	}
+
+	void grow(Work work, int by) {
+		work.length += by;
+		this.length += by;
+	}
+
+	void check(@Nullable String json) {
+		check((json != null) ? json.length() : 0);
+	}
+
+	void check(int length) {
+		if (length > this.limits.length()) {
+			throw new WorkRefusedException("The argument and results of a workflow can't have more than %s characters"
+				.formatted(this.limits.length()));
+		}
+	}
+
+	/** Has a worker run a work, and tells it. */
+	void run(String id, Work work, Applied at) {
+		if (assign(id, work, at)) {
+			at.publish(new Assigned(id, work.worker, work.turn));
+		}
+		admit(work.method, at);
+	}
+
+	/**
+	 * Gives a work to the worker that has the least to do, in turns. If a step has failed
+	 * at one, which may lack what the step needs, another one is better.
+	 * @return whether a worker has it now
+	 */
+	private boolean assign(String id, Work work, Applied at) {
+		release(id, work);
+		Map.Entry<Long, Worker> least = this.workers.entrySet()
+			.stream()
+			.filter((worker) -> worker.getValue().methods().contains(work.method))
+			.min(Comparator.<Map.Entry<Long, Worker>, Boolean>comparing((worker) -> worker.getKey() == work.failedAt)
+				.thenComparing((worker) -> worker.getValue().works().size())
+				.thenComparing((worker) -> worker.getKey() <= this.latest))
+			.orElse(null);
+		if (least == null) {
+			leaveGate(id, work);
+			change(work, State.STUCK, at);
+			this.unassigned.add(id);
+			return false;
+		}
+		Gate gate = this.gates.get(work.method);
+		if (gate != null && !gate.passes(id, work.cancelling)) {
+			change(work, State.WAITING, at);
+			return false;
+		}
+		change(work, State.RUNNING, at);
+		least.getValue().works().add(id);
+		work.worker = least.getKey();
+		this.latest = work.worker;
+		work.turn = at.index();
+		work.woken = false;
+		return true;
+	}
+
+	/** Runs as many of the queued works of a method as its limits allow. */
+	void admit(String method, Applied at) {
+		Gate gate = this.gates.get(method);
+		if (gate == null) {
+			return;
+		}
+		List<String> admitted = gate.admit(method, at);
+		if (admitted.size() > MAX_EVENTS) {
+			admitted.forEach((id) -> assign(id, work(id), at));
+			at.publish(new WorkersChanged());
+			return;
+		}
+		for (String id : admitted) {
+			Work work = work(id);
+			if (assign(id, work, at)) {
+				at.publish(new Assigned(id, work.worker, work.turn));
+			}
+		}
+	}
+
+	private void leaveGate(String id, Work work) {
+		Gate gate = this.gates.get(work.method);
+		if (gate != null) {
+			gate.leave(id);
+		}
+	}
+
+	/** Takes a work from its worker. */
+	private void release(String id, Work work) {
+		Worker worker = this.workers.get(work.worker);
+		if (worker != null) {
+			worker.works().remove(id);
+		}
+		this.unassigned.remove(id);
+		this.stuck.remove(id);
+		this.failed.remove(id);
+		this.unclaimed.remove(id);
+		this.overdue.remove(id);
+		work.worker = Work.NONE;
+	}
+
+	private static void change(Work work, State state, Applied at) {
+		work.state = state;
+		work.since = at.time().toEpochMilli();
+	}
+
+	/** Has a work wait until one of its steps is woken. */
+	void pause(String id, Work work, Applied at) {
+		work.failedAt = work.waitsAfter(1) ? work.worker : Work.NONE;
+		release(id, work);
+		change(work, work.keepsFailing() ? State.STUCK : State.WAITING, at);
+		if (work.state == State.STUCK) {
+			this.stuck.add(id);
+		}
+		leaveGate(id, work);
+		admit(work.method, at);
+	}
+
+	/** Wakes a work when the first of its steps is due. */
+	void schedule(String id, Work work, Applied at) {
+		String next = work.next();
+		if (next != null) {
+			at.later(id, Duration.ofMillis(work.step(next).left(at.time().toEpochMilli())),
+					new WorkCommand.Wake(id, next));
+		}
+		else {
+			at.cancelLater(id);
+		}
+	}
+
+	/** Changes a step that waits, and has its work continue. */
+	void wake(String id, Work work, String name, Step step, Applied at) {
+		put(work, name, step);
+		schedule(id, work, at);
+		resume(id, work, at);
+	}
+
+	/** Has a work run again if it waits, or as soon as it would. */
+	void resume(String id, Work work, Applied at) {
+		work.woken = true;
+		if (work.state == State.WAITING || work.state == State.STUCK) {
+			run(id, work, at);
+		}
+	}
+
+	/** Has the steps run again at which a work failed. */
+	void forgetFailed(Work work) {
+		for (String name : work.failedSteps) {
+			Step step = work.steps.get(name);
+			// A method may throw an exception that names any step.
+			if (step != null && step.phase() == Phase.FAILED) {
+				remove(work, name);
+			}
+		}
+		work.failedSteps.clear();
+	}
+
+	void end(String id, Work work, State state, @Nullable String outcome, Applied at) {
+		work.failedAt = (state == State.FAILED) ? work.worker : Work.NONE;
+		release(id, work);
+		change(work, state, at);
+		work.outcome = outcome;
+		work.starts = null;
+		if (state == State.FAILED) {
+			this.failed.add(id);
+		}
+		leaveGate(id, work);
+		Children.ended(this, id, work, at);
+		Work parent = parent(work);
+		if (state == State.DONE && parent != null && parent.children().contains(id)) {
+			this.unclaimed.add(id);
+			grow(work, (outcome != null) ? outcome.length() : 0);
+		}
+		else if (work.hasEnded()) {
+			keepOnlyOutcome(id, work, at);
+		}
+		schedule(id, work, at);
+		at.publish(new Ended(id));
+		admit(work.method, at);
+	}
+
+	/** A parent has got the result of its child. */
+	void claim(String id, Applied at) {
+		if (this.unclaimed.remove(id)) {
+			keepOnlyOutcome(id, work(id), at);
+		}
+	}
+
+	private void keepOnlyOutcome(String id, Work work, Applied at) {
+		this.history.add(work);
+		work.steps.clear();
+		work.argument = "";
+		work.trace = null;
+		work.failedSteps.clear();
+		work.children = null;
+		work.calls = null;
+		work.inbox = null;
+		work.messageKeys = null;
+		grow(work, id.length() + ((work.outcome != null) ? work.outcome.length() : 0) - work.length);
+		this.lengthOfEnded += work.length;
+		this.ended.add(id);
+		if (this.old < 0) {
+			forget(at);
+		}
+		while (this.ended.size() > this.limits.ended() || this.lengthOfEnded > this.limits.totalOfEnded()) {
+			forget(this.ended.element());
+		}
+	}
+
+	/**
+	 * Forgets what had ended when this was called before. It counts how much time passes,
+	 * because a wrong clock would have works run again that are done.
+	 */
+	void forget(Applied at) {
+		while (this.old > 0) {
+			forget(this.ended.element());
+		}
+		this.old = this.ended.size();
+		at.later(this.limits.kept(), new WorkCommand.Forget());
+	}
+
+	/** Forgets a work that has ended. */
+	void forget(String id) {
+		if (isOld(id)) {
+			this.old--;
+		}
+		int freed = work(id).length;
+		this.ended.remove(id);
+		this.works.remove(id);
+		this.length -= freed;
+		this.lengthOfEnded -= freed;
+	}
+
+	private boolean isOld(String id) {
+		return this.old > 0 && this.ended.stream().limit(this.old).anyMatch(id::equals);
+	}
+
+	/**
+	 * Returns whether a work ended too long ago to count, although it is still stored. A
+	 * wrong clock alone does not cause that: the work also has to be forgotten next.
+	 */
+	boolean isExpired(String id, long now) {
+		Work work = this.works.get(id);
+		return work != null && isPast(work, now) && isOld(id);
+	}
+
+	/** Returns the ids of the works that have ended, and have not expired. */
+	Stream<String> kept(long now) {
+		long expired = this.ended.stream()
+			.limit(Math.max(this.old, 0))
+			.takeWhile((id) -> isPast(work(id), now))
+			.count();
+		return Stream.concat(this.ended.stream().skip(expired), this.unclaimed.stream());
+	}
+
+	private boolean isPast(Work work, long now) {
+		return work.hasEnded() && now - work.since > this.limits.kept().toMillis();
+	}
+
+	void join(Worker worker, Applied at) {
+		this.workers.put(at.index(), worker);
+		reassign(List.copyOf(this.unassigned), at);
+	}
+
+	/** Gives a worker no more works, and some of its own to the others. */
+	void close(long number, Set<String> queued, Applied at) {
+		Worker worker = this.workers.get(number);
+		if (worker != null) {
+			this.workers.put(number, new Worker(worker.lock(), Set.of(), worker.works()));
+			queued.stream().filter(worker.works()::contains).sorted().toList().forEach((id) -> run(id, work(id), at));
+		}
+	}
+
+	/** Gives the works of a worker that has gone to the others. */
+	void leave(long number, Applied at) {
+		Worker worker = this.workers.remove(number);
+		if (worker != null) {
+			worker.works().forEach((id) -> work(id).interrupted());
+			reassign(worker.works().stream().sorted().toList(), at);
+		}
+	}
+
+	/** Publishes one event, as there may be more works than the state keeps events. */
+	private void reassign(List<String> ids, Applied at) {
+		ids.forEach((id) -> assign(id, work(id), at));
+		at.publish(new WorkersChanged());
+		this.gates.keySet().forEach((method) -> admit(method, at));
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.omnipaxos.work;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins workflows with the transactions of the application's database. With Spring Boot,
+ * there is one already. Called by any thread.
+ *
+ * @since 0.1.0
+ */
+public interface WorkTransactions {
+
+	/** Returns whether the calling thread is in a transaction. */
+	boolean isActive();
+
+	/**
+	 * Stores a start in the current transaction. Once that has committed, it has to be
+	 * passed to {@link WorkRunner#startCommitted} until this succeeds, also after a
+	 * crash.
+	 * @param start JSON that describes the start
+	 * @param committed is to be called after the commit, by the thread that has
+	 * committed, with a future that completes when the start was passed on, or that has
+	 * failed
+	 */
+	void defer(String start, Consumer<CompletableFuture<?>> committed);
+
+	/**
+	 * Calls a step in a new transaction that also stores its result, unless one with this
+	 * key has committed before.
+	 * @param id id of the workflow
+	 * @param key key of the step
+	 * @return result of the call whose transaction has committed: JSON, or {@code null}
+	 */
+	@Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception;
+
+}

@@ -1,0 +1,308 @@
+package io.omnipaxos.work;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.work.Trip.Change;
+import io.omnipaxos.work.Trip.Effect;
+import io.omnipaxos.work.WorkCommand.Cancel;
+import io.omnipaxos.work.WorkCommand.End;
+import io.omnipaxos.work.WorkCommand.Forget;
+import io.omnipaxos.work.WorkCommand.Join;
+import io.omnipaxos.work.WorkCommand.Leave;
+import io.omnipaxos.work.WorkCommand.Next;
+import io.omnipaxos.work.WorkCommand.Retry;
+import io.omnipaxos.work.WorkCommand.Start;
+import io.omnipaxos.work.WorkCommand.Store;
+import io.omnipaxos.work.WorkCommand.Wake;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Three generations of {@link Trip trips}, with the real runs and table, on one thread.
+ * Before each command of a run, a seed decides what else happens: other runs, retries,
+ * cancellations, crashes and expiry. A step takes effect when it is stored, as in a
+ * transaction, so that no repetition is allowed.
+ */
+final class Family {
+
+	private static final String ROOT = "trip";
+
+	/** After so many events, only the first release runs, and nothing fails. */
+	private static final int STORMY = 200;
+
+	private static final int MAX_EVENTS = 20_000;
+
+	private static final Method PLAN = Objects
+		.requireNonNull(ReflectionUtils.findMethod(Trip.class, "plan", Integer.class, Steps.class));
+
+	private static final Setup SETUP = withoutThreads();
+
+	private final WorkTable table = new WorkTable(
+			new Limits(100, Long.MAX_VALUE, 100, Trip.ROOM, 100, Long.MAX_VALUE, Duration.ofDays(7)));
+
+	private final long seed;
+
+	private final Random random;
+
+	private final Change change;
+
+	private final List<String> commands = new ArrayList<>();
+
+	/** The works whose runs are on the stack. */
+	private final Set<String> running = new HashSet<>();
+
+	/** Bookings that are neither undone nor left to an operator. */
+	private final Set<String> booked = new TreeSet<>();
+
+	private final Set<String> undone = new HashSet<>();
+
+	/** Steps that operators were told can't be undone, each after the key of its work. */
+	private final Set<String> reported = new HashSet<>();
+
+	private @Nullable End last;
+
+	private long worker;
+
+	private int events;
+
+	Family(long seed, Change change) {
+		this.seed = seed;
+		this.random = new Random(seed);
+		this.change = change;
+	}
+
+	/** A node that has its limit of branches runs further ones in the calling thread. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private static Setup withoutThreads() {
+		Setup setup = new Setup(InstantSource.fixed(Instant.EPOCH));
+		setup.threads.useVirtual(false);
+		ExecutorService never = Executors.newSingleThreadExecutor((task) -> null);
+		for (int branch = 0; branch < setup.threads.atOnce(); branch++) {
+			setup.threads.startBranch(never, Thread::onSpinWait);
+		}
+		PLAN.setAccessible(true);
+		setup.methods.put(Trip.METHOD, new BeanMethod(Trip.METHOD, Trip.class, "not called", PLAN, 1));
+		return setup;
+	}
+
+	/**
+	 * Runs all works to their end, checks the bookings, and returns the end of the first.
+	 */
+	State live() {
+		try {
+			join();
+			apply(new Start(ROOT, Trip.METHOD, "2", null));
+			while (!open().isEmpty()) {
+				assertThat(this.events).as("all works end").isLessThan(MAX_EVENTS);
+				happen();
+			}
+			End end = Objects.requireNonNull(this.last);
+			assertThat(this.booked).as("bookings").isEqualTo(bookings(end.outcome()));
+			assertThat(this.table.ended()).as("works that will be forgotten").hasSize(this.table.works().size());
+			return end.state();
+		}
+		catch (AssertionError | RuntimeException ex) {
+			throw new AssertionError("Seed %s: %s%n%s".formatted(this.seed, ex, String.join("\n", this.commands)), ex);
+		}
+	}
+
+	private List<String> open() {
+		return this.table.works().keySet().stream().filter((id) -> !this.table.work(id).hasEnded()).sorted().toList();
+	}
+
+	private void happen() {
+		this.events++;
+		List<String> open = open();
+		if (open.isEmpty()) {
+			return;
+		}
+		String id = open.get(this.random.nextInt(open.size()));
+		Work work = this.table.work(id);
+		if (isUnlucky(30)) {
+			apply(new Leave(this.worker));
+			join();
+		}
+		else if (isUnlucky(10)) {
+			apply(new Forget());
+		}
+		else if (isUnlucky(40) || (work.state == State.FAILED && this.random.nextInt(8) == 0)) {
+			apply(new Cancel(id));
+		}
+		else if (work.state == State.FAILED) {
+			apply(new Retry(id));
+		}
+		else if (work.state == State.RUNNING) {
+			run(id, work);
+		}
+		else if (work.next() != null) {
+			apply(new Wake(id, work.next()));
+		}
+	}
+
+	private boolean isUnlucky(int oneIn) {
+		return this.events < STORMY && this.random.nextInt(oneIn) == 0;
+	}
+
+	private void join() {
+		this.worker = apply(new Join(Worker.newLock(WorkCluster.pid(0)), Set.of(Trip.METHOD)));
+	}
+
+	private void run(String id, Work work) {
+		if (!this.running.add(id)) {
+			return;
+		}
+		Turn turn = new Turn(work);
+		Change release = isUnlucky(3) ? this.change : Change.NONE;
+		Trip trip = new Trip(id + "@" + work.key, release, () -> isUnlucky(6), (effect) -> turn.effect = effect);
+		try {
+			new Run(new Journal(turn, work.turn, Objects.requireNonNull(Snapshot.of(id, work)),
+					new BeanMethod(Trip.METHOD, Trip.class, trip, PLAN, release.name().hashCode())))
+				.run();
+		}
+		finally {
+			this.running.remove(id);
+		}
+		assertThat(turn.wrong).isEmpty();
+	}
+
+	private <R extends @Nullable Object> R apply(Command<WorkTable, R> command) {
+		int index = this.commands.size();
+		this.commands.add("%s %.200s".formatted(index, command));
+		return command.applyTo(this.table, new Applied(index, Instant.EPOCH, index));
+	}
+
+	private void commit(Effect effect) {
+		for (String booking : bookings(effect.bookings())) {
+			assertThat(this.undone).as("undone before").doesNotContain(booking);
+			if (effect.undoes()) {
+				this.undone.add(booking);
+				this.booked.remove(booking);
+			}
+			else if (this.booked.add(booking)) {
+				String id = booking.substring(0, booking.indexOf('@') + 1);
+				assertThat(this.booked).as("one booking for each id")
+					.filteredOn((one) -> one.startsWith(id))
+					.hasSize(1);
+			}
+		}
+	}
+
+	/**
+	 * The manual leaves two things to operators: finished children that a method which
+	 * returns no longer calls, and steps that a cancelled one has reported.
+	 */
+	private void ended(End end, Work work, Map<String, Step> steps) {
+		if (end.state() == State.FAILED) {
+			work.failedSteps.stream()
+				.filter((name) -> work.cancelling && String.valueOf(end.outcome()).contains(name))
+				.forEach((name) -> this.reported.add(work.key + name));
+			return;
+		}
+		steps.forEach((name, step) -> {
+			Set<String> made = bookings(name.equals("book") ? end.id() + "@" + work.key : step.text());
+			if ((end.state() == State.DONE) ? step.isDone() && !bookings(end.outcome()).containsAll(made)
+					: this.reported.contains(work.key + name)) {
+				this.booked.removeAll(made);
+			}
+		});
+		if (end.id().equals(ROOT)) {
+			this.last = end;
+		}
+	}
+
+	private static Set<String> bookings(@Nullable String text) {
+		Set<String> bookings = new TreeSet<>(List.of(String.valueOf(text).split("[\" ]+", -1)));
+		bookings.removeIf((word) -> !word.startsWith(ROOT) || !word.contains("@"));
+		return bookings;
+	}
+
+	/** The node of one run. */
+	private final class Turn implements Host {
+
+		private final Work work;
+
+		private final long turn;
+
+		/** A run would take these for failures of its method. */
+		private final List<Throwable> wrong = new ArrayList<>();
+
+		private @Nullable Effect effect;
+
+		Turn(Work work) {
+			this.work = work;
+			this.turn = work.turn;
+		}
+
+		@Override
+		public <R extends @Nullable Object> R tell(Command<WorkTable, R> command) {
+			check(() -> {
+				while (Family.this.random.nextInt(3) == 0) {
+					happen();
+				}
+			});
+			Effect pending = this.effect;
+			this.effect = null;
+			boolean isOwn = this.work.worker != Work.NONE && this.work.turn == this.turn;
+			Map<String, Step> steps = new TreeMap<>(this.work.steps);
+			R next = apply(command);
+			if (isOwn && command instanceof Store && pending != null) {
+				check(() -> commit(pending));
+			}
+			if (isOwn && command instanceof End end && next == Next.STOP) {
+				ended(end, this.work, steps);
+			}
+			return next;
+		}
+
+		private void check(Runnable events) {
+			try {
+				events.run();
+			}
+			catch (AssertionError | RuntimeException ex) {
+				this.wrong.add(ex);
+			}
+		}
+
+		@Override
+		public <R extends @Nullable Object> R read(Function<WorkTable, R> query) {
+			return query.apply(Family.this.table);
+		}
+
+		@Override
+		public boolean isHeld() {
+			return true;
+		}
+
+		@Override
+		public boolean isClosing() {
+			return false;
+		}
+
+		@Override
+		public Setup setup() {
+			return SETUP;
+		}
+
+	}
+
+}

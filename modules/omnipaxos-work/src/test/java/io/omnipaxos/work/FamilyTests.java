@@ -1,0 +1,45 @@
+package io.omnipaxos.work;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.omnipaxos.work.Trip.Change;
+import io.omnipaxos.work.WorkStatus.State;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Seeded histories of a {@link Family}, in which two releases take turns. */
+class FamilyTests {
+
+	private static final int SEEDS = Integer.getInteger("omnipaxos.families", 100);
+
+	private static final Logger logger = (Logger) LoggerFactory.getLogger(Work.class.getPackageName());
+
+	/** Thousands of steps fail. */
+	@BeforeAll
+	static void silence() {
+		logger.setLevel(Level.ERROR);
+	}
+
+	@AfterAll
+	static void restore() {
+		logger.setLevel(null);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void whatIsNotInTheResultIsUndoneOnceAndNoChildRunsTwice(Change change) {
+		List<State> ends = new ArrayList<>();
+		LongStream.range(0, SEEDS).forEach((seed) -> ends.add(new Family(seed, change).live()));
+		assertThat(ends).contains(State.DONE, State.CANCELLED);
+	}
+
+}

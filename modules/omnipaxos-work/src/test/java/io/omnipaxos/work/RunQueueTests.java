@@ -1,0 +1,70 @@
+package io.omnipaxos.work;
+
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import io.omnipaxos.work.WorkEvent.Assigned;
+import org.junit.jupiter.api.Test;
+
+import static io.omnipaxos.work.WorkCluster.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Which runs share a node. */
+class RunQueueTests {
+
+	private final Setup setup = new Setup(InstantSource.system());
+
+	private final Queue<String> events = new ConcurrentLinkedQueue<>();
+
+	private final Map<Long, CompletableFuture<Void>> ends = new ConcurrentHashMap<>();
+
+	/** The node has lost its lock in an outage, and got the work again. */
+	@Test
+	void aRunWaitsForThatOfAnEarlierSession() {
+		RunQueue earlier = queue();
+		earlier.add(new Assigned("order", 1, 1), false);
+		patiently().until(() -> this.events.contains("1 begins"));
+		earlier.close();
+		RunQueue later = queue();
+		later.add(new Assigned("order", 2, 2), false);
+
+		assertThatSecondWaitsForFirst(later);
+	}
+
+	@Test
+	void worksThatMayCrashTheNodeRunOneAfterTheOther() {
+		RunQueue queue = queue();
+		queue.add(new Assigned("export", 1, 1), true);
+		queue.add(new Assigned("poison", 1, 2), true);
+		patiently().until(() -> this.events.contains("1 begins"));
+
+		assertThatSecondWaitsForFirst(queue);
+	}
+
+	private void assertThatSecondWaitsForFirst(RunQueue queue) {
+		end(2).complete(null);
+		end(3).complete(null);
+		queue.add(new Assigned("other", 2, 3), false);
+		patiently().until(() -> this.events.contains("3 ends"));
+		end(1).complete(null);
+		queue.await();
+		assertThat(this.events).containsExactly("1 begins", "3 begins", "3 ends", "1 ends", "2 begins", "2 ends");
+	}
+
+	private RunQueue queue() {
+		return new RunQueue(this.setup, (run) -> {
+			this.events.add(run.turn() + " begins");
+			end(run.turn()).join();
+			this.events.add(run.turn() + " ends");
+		}, (run, failure) -> this.events.add(failure.toString()));
+	}
+
+	private CompletableFuture<Void> end(long turn) {
+		return this.ends.computeIfAbsent(turn, (any) -> new CompletableFuture<>());
+	}
+
+}

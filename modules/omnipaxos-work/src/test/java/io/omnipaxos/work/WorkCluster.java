@@ -1,0 +1,306 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDecorator;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactoryDecorator;
+import io.omnipaxos.core.storage.StorageOp;
+import io.omnipaxos.node.LocalNetwork;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.lock.ClusterLock;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.work.WorkStatus.State;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** Three nodes in this process, with a short lease and a time that can be moved. */
+final class WorkCluster implements AutoCloseable {
+
+	/** A busy machine may pause for a second. */
+	private static final Duration LEASE = Duration.ofSeconds(2);
+
+	private static final int NODES = 3;
+
+	private final Duration lease;
+
+	private final LocalNetwork network = new LocalNetwork();
+
+	private final List<MemoryStorageFactory> storages = new ArrayList<>();
+
+	private final AtomicReferenceArray<OmniPaxosNode> nodes = new AtomicReferenceArray<>(NODES);
+
+	private final AtomicReferenceArray<WorkRunner> runners = new AtomicReferenceArray<>(NODES);
+
+	private final AtomicReferenceArray<ClusterLocks> locks = new AtomicReferenceArray<>(NODES);
+
+	/** Nodes whose works can't be stored. */
+	private final Set<Integer> broken = ConcurrentHashMap.newKeySet();
+
+	/** How far the clock of each node is ahead. */
+	private final AtomicReferenceArray<Duration> ahead = new AtomicReferenceArray<>(NODES);
+
+	/** Starts nodes that share their beans. */
+	WorkCluster(Object... beans) {
+		this((node) -> List.of(beans));
+	}
+
+	/** Starts nodes with beans for each. */
+	WorkCluster(IntFunction<List<Object>> beans) {
+		this(beans, LEASE);
+	}
+
+	WorkCluster(IntFunction<List<Object>> beans, Duration lease) {
+		this.lease = lease;
+		for (int i = 0; i < NODES; i++) {
+			this.storages.add(new MemoryStorageFactory("data-" + i, 0));
+			this.ahead.set(i, Duration.ZERO);
+			start(i, beans.apply(i));
+		}
+	}
+
+	/** Starts a node with what it had stored. */
+	void start(int index, List<?> beans) {
+		OmniPaxosNode node = node(index).log(WorkRunner.log()).log(Stock.TYPE.log()).build();
+		Stock.TYPE.on(node);
+		this.locks.set(index, ClusterLocks.on(node, this.lease));
+		WorkRunner runner = new WorkRunner(node, this.locks.get(index),
+				() -> Instant.now().plus(this.ahead.get(index)));
+		for (Object bean : beans) {
+			if (bean instanceof OwnRelease release) {
+				release.addTo(runner);
+			}
+			else {
+				runner.add(bean);
+			}
+		}
+		this.nodes.set(index, node);
+		this.runners.set(index, runner);
+		node.start();
+		runner.start();
+	}
+
+	private OmniPaxosNode.Builder node(int index) {
+		ServerConfig server = ServerConfig.of(pid(index)).withElectionTickTimeout(10).withResendMessageTickTimeout(20);
+		return OmniPaxosNode.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2, 3), server))
+			.storage(new BreakableStorages(index))
+			.transport(this.network.transport())
+			.tickInterval(Duration.ofMillis(5))
+			.log(ClusterLocks.log());
+	}
+
+	/** Ends a node without informing the others. */
+	void kill(int index) {
+		isolate(index);
+		this.nodes.get(index).stop(Duration.ZERO);
+		this.runners.get(index).stop();
+		heal();
+	}
+
+	static NodeId pid(int index) {
+		return new NodeId(index + 1);
+	}
+
+	/** Starts a node again with a release that has no durable methods. */
+	void takeBack(int node) {
+		this.nodes.get(node).stop(Duration.ZERO);
+		this.nodes.set(node, node(node).build());
+		ClusterLocks.on(this.nodes.get(node), LEASE);
+		this.nodes.get(node).start();
+	}
+
+	/** Returns the works on a node, the first of which is zero. */
+	DurableWork work(int node) {
+		return this.runners.get(node).work();
+	}
+
+	/** Lets time pass, once all nodes know what is scheduled. */
+	void pass(Duration time) {
+		nodes().flatMap((node) -> Replicated.allOn(node).stream())
+			.forEach((state) -> answer(state.read((any) -> true)));
+		for (int i = 0; i < NODES; i++) {
+			setClock(i, this.ahead.get(i).plus(time));
+		}
+	}
+
+	/** Sets the time of all states by the clocks. */
+	void resetTime() {
+		Replicated.allOn(this.nodes.get(0)).forEach((state) -> answer(state.resetTime()));
+	}
+
+	void setClock(int index, Duration ahead) {
+		this.ahead.set(index, ahead);
+	}
+
+	private Stream<OmniPaxosNode> nodes() {
+		return IntStream.range(0, NODES).mapToObj(this.nodes::get);
+	}
+
+	/** Has a node store no works any more, but all else. */
+	void breakStorage(int node) {
+		this.broken.add(node);
+		work((node + 1) % NODES).retry("none");
+		Awaitility.await().until(() -> this.nodes.get(node).failure(WorkRunner.log().name()) != null);
+	}
+
+	/** Cuts a node off, which keeps running. */
+	void isolate(int node) {
+		this.network.isolate(pid(node));
+	}
+
+	/** Cuts the connection between two nodes. */
+	void cut(int one, int other) {
+		this.network.cut(pid(one), pid(other));
+	}
+
+	void heal() {
+		this.network.healAll();
+	}
+
+	/** Stops running works on a node, which stays a member. */
+	CompletableFuture<Void> stop(int node) {
+		return this.runners.get(node).stop();
+	}
+
+	/** Runs works again on a node that has {@linkplain #stop stopped} doing so. */
+	void startAgain(int node) {
+		this.runners.get(node).start();
+	}
+
+	/** Returns whether the cluster knows that a node stops running works. */
+	boolean knowsOfAStop() {
+		return look((table) -> table.workers().values().stream().anyMatch((worker) -> worker.methods().isEmpty()));
+	}
+
+	/** Removes all workers, as a leader does that takes them for ended. */
+	void removeWorkers() {
+		look((table) -> List.copyOf(table.workers().keySet()))
+			.forEach((worker) -> answer(state(0, WorkTable.TYPE).submit(new WorkCommand.Leave(worker))));
+	}
+
+	/** Returns how many nodes run works. */
+	int workers() {
+		return look((table) -> table.workers().size());
+	}
+
+	private <R> R look(Function<WorkTable, R> query) {
+		return answer(state(0, WorkTable.TYPE).readLocal(query));
+	}
+
+	/** Returns a state that the steps of works may use. */
+	Replicated<Stock> stock(int node) {
+		return state(node, Stock.TYPE);
+	}
+
+	@SuppressWarnings("unchecked")
+	<S> Replicated<S> state(int node, StateType<S> type) {
+		return (Replicated<S>) Replicated.allOn(this.nodes.get(node))
+			.stream()
+			.filter((state) -> state.log().name().equals(type.log().name()))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	/** Returns how much has happened to the locks, with which nodes take part. */
+	long changesOfLocks() {
+		return this.nodes.get(0).log(ClusterLocks.log()).status().indexes().decided();
+	}
+
+	WorkStatus status(String id) {
+		return answer(work(0).status(id)).orElseThrow();
+	}
+
+	/** Waits until a work is known, and in a state. */
+	WorkStatus await(String id, State state) {
+		return awaitStatus(id, (status) -> status.state() == state);
+	}
+
+	/** Waits until a work waits at a step. */
+	WorkStatus await(String id, String step) {
+		return awaitStatus(id, (status) -> status.state() == State.WAITING && step.equals(status.step()));
+	}
+
+	WorkStatus awaitStatus(String id, Predicate<WorkStatus> wanted) {
+		return patiently().until(() -> answer(work(0).status(id)), (found) -> found.filter(wanted).isPresent())
+			.orElseThrow();
+	}
+
+	static ConditionFactory patiently() {
+		return Awaitility.await().pollInterval(Duration.ofMillis(20));
+	}
+
+	/**
+	 * Has a worker of the previous release take part, which has no methods. Returns its
+	 * lock.
+	 */
+	ClusterLock joinPreviousRelease() {
+		ClusterLock lock = answer(this.locks.get(0).lock("work/" + UUID.randomUUID()));
+		answer(state(0, WorkTable.TYPE).submit(new WorkCommand.Join(lock.name(), Set.of())));
+		return lock;
+	}
+
+	static <T> T answer(CompletableFuture<T> future) {
+		return future.orTimeout(20, TimeUnit.SECONDS).join();
+	}
+
+	/** Stops a node as an application does that is being upgraded. */
+	void close(int index) {
+		answer(stop(index));
+		this.nodes.get(index).stop(Duration.ofSeconds(1));
+	}
+
+	@Override
+	public void close() {
+		nodes().forEach((node) -> node.stop(Duration.ZERO));
+	}
+
+	private final class BreakableStorages extends StorageFactoryDecorator {
+
+		private final int node;
+
+		BreakableStorages(int node) {
+			super(WorkCluster.this.storages.get(node));
+			this.node = node;
+		}
+
+		@Override
+		public Storage open(String log) {
+			return new StorageDecorator(super.open(log)) {
+
+				@Override
+				public void write(List<StorageOp> ops) {
+					if (WorkCluster.this.broken.contains(BreakableStorages.this.node)
+							&& log.equals(WorkRunner.log().name())) {
+						throw new StorageException("The disk is full", null);
+					}
+					super.write(ops);
+				}
+
+			};
+		}
+
+	}
+
+}

@@ -1,0 +1,106 @@
+package io.omnipaxos.autoconfigure;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.DataSafety;
+import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+/**
+ * Starts a node whose ID and first voters are in the settings, or in a bean of the
+ * application. An operator changes the voters, or a new node {@linkplain Joining joins}
+ * them.
+ */
+final class StaticFormation implements ClusterFormation {
+
+	private final OmniPaxosProperties properties;
+
+	private final Environment environment;
+
+	private final ListableBeanFactory beans;
+
+	private volatile @Nullable Joining joining;
+
+	StaticFormation(OmniPaxosProperties properties, Environment environment, ListableBeanFactory beans) {
+		this.properties = properties;
+		this.environment = environment;
+		this.beans = beans;
+	}
+
+	@Override
+	public ClusterMode mode() {
+		return ClusterMode.STATIC;
+	}
+
+	@Override
+	public String clusterName() {
+		return this.properties.cluster().name();
+	}
+
+	@Override
+	public OmniPaxosConfig config(Function<NodeId, ServerConfig> servers) {
+		return new NodeConfigFactory(this.properties, this.environment, servers).create();
+	}
+
+	@Override
+	public DataSafety safety(StorageFactory storage) {
+		return DataSafety.ofNodeWith(storage, "the restart of one node only if no other node is behind",
+				this.beans.containsBean(FormerStorages.CHOSEN) ? remedy() : null);
+	}
+
+	private String remedy() {
+		if (this.properties.storage().type() != null) {
+			return "Set 'omnipaxos.storage.type' to another kind";
+		}
+		List<String> dataSources = List.of(this.beans.getBeanNamesForType(DataSource.class, true, false));
+		if (dataSources.size() < 2) {
+			return "Add a data source, or set 'omnipaxos.storage.type'";
+		}
+		return ("There are several data sources, %s. Annotate the one for the logs with @OmniPaxosDataSource,"
+				+ " or set 'omnipaxos.storage.type'")
+			.formatted(dataSources);
+	}
+
+	@Override
+	public void start(OmniPaxosNode node) {
+		// No instance greets a test.
+		if (Surroundings.of(this.environment) != Surroundings.TEST) {
+			this.beans.getBeanProvider(OtherClusterCheck.class)
+				.ifAvailable((check) -> ClusterFormation.awaitStart(check.passed(node)));
+		}
+		node.start();
+		if (this.properties.cluster().join()) {
+			Joining begun = new Joining(node, this.beans.getBean(StorageFactory.class));
+			this.joining = begun;
+			begun.begin();
+		}
+		else {
+			Joining.warnOfMissingVote(node);
+		}
+	}
+
+	@Override
+	public CompletableFuture<Void> leave(OmniPaxosNode node) {
+		Joining begun = this.joining;
+		if (begun != null) {
+			begun.end();
+		}
+		return CompletableFuture.completedFuture(null);
+	}
+
+}

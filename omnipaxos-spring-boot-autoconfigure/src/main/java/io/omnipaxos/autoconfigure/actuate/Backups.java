@@ -1,0 +1,130 @@
+package io.omnipaxos.autoconfigure.actuate;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+import io.omnipaxos.core.LogIndexes;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.storage.internal.backup.BackupHeader;
+import io.omnipaxos.storage.internal.backup.BackupWriter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.util.MimeTypeUtils;
+
+/**
+ * Answers requests for a backup with the file. It is written completely before the answer
+ * begins, so that the status tells whether it has succeeded, and a slow client does not
+ * delay snapshots. Thread-safe.
+ */
+final class Backups {
+
+	private static final Logger logger = LoggerFactory.getLogger(Backups.class);
+
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	/** A compaction that has begun, or that a full storage needs, can't be delayed. */
+	private static final int ATTEMPTS = 5;
+
+	/** With the shorter ones before it, writes wait for two seconds at most. */
+	private static final Duration LONGEST_PAUSE = Duration.ofMillis(1024);
+
+	private static final int CONFLICT = 409;
+
+	private final Semaphore turn = new Semaphore(1);
+
+	private final OmniPaxosNode node;
+
+	Backups(OmniPaxosNode node) {
+		this.node = node;
+	}
+
+	/**
+	 * Takes a backup.
+	 * @param kind {@code true}, or {@code local} for what this node has without asking
+	 * the others
+	 */
+	WebEndpointResponse<?> take(String who, String kind) {
+		if (!kind.equals("true") && !kind.equals("local")) {
+			return Operations.bad("'backup' must be true, or \"local\" for what this node has if there is no majority");
+		}
+		if (!this.turn.tryAcquire()) {
+			return refused(who, CONFLICT, "This node is writing another backup. Send the request again later");
+		}
+		logger.info("{} asked for a backup", who);
+		try (RunningLogs logs = new RunningLogs(this.node)) {
+			Supplier<List<LogIndexes>> ends = kind.equals("true") ? () -> confirmedEnds(logs) : logs::localEnds;
+			return new WebEndpointResponse<>(new InputStreamResource(Channels.newInputStream(write(logs, ends))),
+					MimeTypeUtils.APPLICATION_OCTET_STREAM);
+		}
+		catch (IOException ex) {
+			return refused(who, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					"The backup can't be written to the directory of 'java.io.tmpdir': " + ex);
+		}
+		catch (IllegalStateException | ReplicaStoppedException | StorageException ex) {
+			return refused(who, WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
+		}
+		finally {
+			this.turn.release();
+		}
+	}
+
+	private static List<LogIndexes> confirmedEnds(RunningLogs logs) {
+		try {
+			List<LogIndexes> ends = logs.confirmedEnds(PATIENCE, LONGEST_PAUSE);
+			logs.checkNotInDoubt();
+			return ends;
+		}
+		catch (IllegalStateException ex) {
+			throw new IllegalStateException(
+					ex.getMessage()
+							+ ". Try again, ask another node, or send {\"backup\": \"local\"} for what this one has",
+					ex);
+		}
+	}
+
+	/**
+	 * Returns a temporary file that only this user can read, and that closing deletes.
+	 */
+	private FileChannel write(RunningLogs logs, Supplier<List<LogIndexes>> ends) throws IOException {
+		FileChannel file = FileChannel.open(Files.createTempFile("omnipaxos", ".backup"), StandardOpenOption.READ,
+				StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+		try {
+			for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+				List<LogIndexes> chosen = ends.get();
+				BackupWriter backup = new BackupWriter(Channels.newOutputStream(file.truncate(0)), new BackupHeader(
+						this.node.clusterName(), this.node.configuration().configurationId(), Instant.now()));
+				if (logs.writeTo(backup, chosen)) {
+					backup.finish();
+					return file.position(0);
+				}
+			}
+			throw new IllegalStateException(
+					"Snapshots have replaced entries during %s attempts. Send the request again, or to another node"
+						.formatted(ATTEMPTS));
+		}
+		catch (IOException | RuntimeException ex) {
+			file.close();
+			throw ex;
+		}
+	}
+
+	private static WebEndpointResponse<OperationAnswer> refused(String who, int status, String reason) {
+		logger.warn("{} gets no backup: {}", who, reason);
+		return new WebEndpointResponse<>(new OperationAnswer(null, reason), status);
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.omnipaxos.autoconfigure.discovery;
+
+import java.util.function.Function;
+
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.DataSafety;
+import io.omnipaxos.autoconfigure.internal.LocalFormation;
+import io.omnipaxos.core.Limits;
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.LocalNetwork;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.Transport;
+
+/**
+ * Forms a cluster of one node, whose logs end with it.
+ *
+ * @param clusterName name of the cluster
+ * @param storage storage in memory
+ */
+record TestFormation(String clusterName, StorageFactory storage) implements LocalFormation {
+
+	@Override
+	public ClusterMode mode() {
+		return ClusterMode.TEST;
+	}
+
+	@Override
+	public OmniPaxosConfig config(Function<NodeId, ServerConfig> servers) {
+		return new OmniPaxosConfig(ClusterConfig.of(1, 1), servers.apply(new NodeId(1)));
+	}
+
+	@Override
+	public DataSafety safety(StorageFactory used) {
+		return new DataSafety("in memory", "until this application context is closed", null);
+	}
+
+	@Override
+	public Transport openTransport(Limits limits) {
+		return new LocalNetwork().transport();
+	}
+
+	@Override
+	public void close() {
+		this.storage.close();
+	}
+
+}

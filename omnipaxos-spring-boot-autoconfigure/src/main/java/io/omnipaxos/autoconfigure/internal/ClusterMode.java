@@ -1,0 +1,91 @@
+package io.omnipaxos.autoconfigure.internal;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.Environment;
+
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.http.Discovery;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.Transport;
+
+/**
+ * How a node gets its node ID, its voters and its storage. The choice is made here and
+ * nowhere else. Each mode has a {@link ClusterFormation}, which does what differs.
+ */
+public enum ClusterMode {
+
+	/** The settings or the application's beans name this node and the first voters. */
+	STATIC,
+
+	/** Instances find each other over the network, and choose their voters. */
+	NETWORK,
+
+	/** The application's database is the only voter, and all instances share it. */
+	DATABASE,
+
+	/** The instances on one machine share a directory, which one of them writes. */
+	DIRECTORY,
+
+	/** A test or a training run is a cluster of one node, in memory. */
+	TEST;
+
+	/** Property that says how instances without a node ID find each other. */
+	public static final String DISCOVERY = "omnipaxos.cluster.discovery";
+
+	private static final String IN_DIRECTORY = "directory";
+
+	/**
+	 * Returns the mode of an application.
+	 * @param beans its bean definitions, before any mode has added its own
+	 */
+	public static ClusterMode of(Environment environment, ListableBeanFactory beans) {
+		ClusterMode mode = of(environment);
+		// With such a bean, the setting may have any value.
+		if (mode == DATABASE && hasBean(beans, Discovery.class)) {
+			return NETWORK;
+		}
+		boolean ownParts = Stream.of(OmniPaxosConfig.class, StorageFactory.class, Transport.class)
+			.anyMatch((type) -> hasBean(beans, type));
+		// These two modes only work with all of their own parts.
+		return (ownParts && (mode == DIRECTORY || mode == TEST)) ? STATIC : mode;
+	}
+
+	private static boolean hasBean(ListableBeanFactory beans, Class<?> type) {
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false).length > 0;
+	}
+
+	/** Returns the mode that the settings ask for. */
+	public static ClusterMode of(Environment environment) {
+		if (environment.containsProperty("omnipaxos.server.pid")
+				|| environment.containsProperty("omnipaxos.config-file")) {
+			return STATIC;
+		}
+		Surroundings surroundings = Surroundings.of(environment);
+		if (surroundings == Surroundings.TEST
+				|| (surroundings == Surroundings.NEAR_TEST && !environment.containsProperty(DISCOVERY))) {
+			return TEST;
+		}
+		if (discovery(environment).equalsIgnoreCase(DATABASE.toString())) {
+			return DATABASE;
+		}
+		return discovery(environment).equalsIgnoreCase(IN_DIRECTORY) ? DIRECTORY : NETWORK;
+	}
+
+	/**
+	 * Returns how instances find each other, without the blanks that a variable may have.
+	 */
+	public static String discovery(Environment environment) {
+		return environment.getProperty(DISCOVERY, IN_DIRECTORY).strip();
+	}
+
+	/** Returns the name that the manual uses. */
+	@Override
+	public String toString() {
+		return name().toLowerCase(Locale.ROOT);
+	}
+
+}

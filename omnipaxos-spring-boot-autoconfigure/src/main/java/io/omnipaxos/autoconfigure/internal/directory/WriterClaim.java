@@ -1,0 +1,182 @@
+package io.omnipaxos.autoconfigure.internal.directory;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.node.OmniPaxosNode;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The storage of the writer, which one process has at a time. A file lock usually ensures
+ * that, but not on file systems such as the bind mounts of Docker Desktop. So the writer
+ * also puts its token into the file {@code writer}. Another instance that finds this file
+ * creates the file {@code probe}, which a running writer deletes.
+ * <p>
+ * Without a lock, a writer that is suspended is replaced. Its storage then refuses its
+ * writes, and its node is stopped, so that it answers no reads with old data.
+ */
+final class WriterClaim implements AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(WriterClaim.class);
+
+	private static final Duration PERIOD = Duration.ofMillis(50);
+
+	private static final String WRITER = "writer";
+
+	private static final String PROBE = "probe";
+
+	private final Path directory;
+
+	private final StorageFactory storage;
+
+	private final String token = WriterToken.of(ProcessHandle.current().pid());
+
+	private volatile @Nullable OmniPaxosNode node;
+
+	private final CountDownLatch closed = new CountDownLatch(1);
+
+	private WriterClaim(Path directory, StorageFactory storage) {
+		this.directory = directory;
+		this.storage = storage;
+	}
+
+	/**
+	 * Opens the storage unless a writer answers, and answers from then on.
+	 * @param timeout how long to wait for an answer
+	 * @throws StorageUnavailableException if another process writes
+	 */
+	static WriterClaim take(Path directory, Duration timeout, Supplier<StorageFactory> storage) {
+		if (isAnswered(directory, timeout)) {
+			throw new StorageUnavailableException("Another process writes the log in " + directory, null);
+		}
+		WriterClaim claim = new WriterClaim(directory, storage.get());
+		claim.announce();
+		return claim;
+	}
+
+	private static boolean isAnswered(Path directory, Duration timeout) {
+		Path probe = directory.resolve(PROBE);
+		if (!mayHaveWriter(directory)) {
+			return false;
+		}
+		try {
+			Files.write(probe, new byte[0]);
+		}
+		catch (IOException ex) {
+			logger.debug("Can't create {}, so the file lock decides", probe, ex);
+			return false;
+		}
+		long deadline = System.nanoTime() + timeout.toNanos();
+		// A process that was killed closes its connections before it has ended.
+		while (Files.exists(probe) && mayHaveWriter(directory) && System.nanoTime() - deadline < 0) {
+			LockSupport.parkNanos(PERIOD.toNanos() / 5);
+		}
+		return Files.notExists(probe);
+	}
+
+	private static boolean mayHaveWriter(Path directory) {
+		return Files.exists(directory.resolve(WRITER)) && !WriterToken.hasEnded(tokenIn(directory));
+	}
+
+	private void announce() {
+		Path file = this.directory.resolve(WRITER);
+		try {
+			// In place, so that it needs no space on a full disk.
+			Files.writeString(file, this.token, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+		}
+		catch (IOException ex) {
+			logger.warn("Can't write {}, so only the file lock keeps out a second writer: {}", file, ex.toString());
+			return;
+		}
+		Thread thread = new Thread(this::answer, "omnipaxos-writer");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	private void answer() {
+		do {
+			OmniPaxosNode running = this.node;
+			if (!isReplaced()) {
+				delete(this.directory.resolve(PROBE));
+			}
+			else if (running != null) {
+				logger.error("Another process has replaced this one as the writer of the log in {}, as its file system"
+						+ " does not share locks. Restart this instance, and keep the directory on a local disk or a"
+						+ " named volume", this.directory);
+				running.stop(Duration.ZERO);
+				return;
+			}
+		}
+		while (pause());
+	}
+
+	private boolean isReplaced() {
+		String found = tokenIn(this.directory);
+		// The next writer may have begun since this one was closed.
+		return WriterToken.isToken(found) && !found.equals(this.token) && this.closed.getCount() > 0;
+	}
+
+	private static String tokenIn(Path directory) {
+		try {
+			return Files.readString(directory.resolve(WRITER), StandardCharsets.ISO_8859_1);
+		}
+		catch (IOException ex) {
+			// The storage reports a directory that was deleted or can't be read.
+			return "";
+		}
+	}
+
+	/** Returns whether to continue. */
+	private boolean pause() {
+		try {
+			return !this.closed.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	private static void delete(Path file) {
+		try {
+			if (Files.exists(file)) {
+				Files.delete(file);
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("Can't delete {}", file, ex);
+		}
+	}
+
+	StorageFactory storage() {
+		return this.storage;
+	}
+
+	/** Stops a node if another process replaces this one as the writer. */
+	void stopIfReplaced(OmniPaxosNode running) {
+		this.node = running;
+	}
+
+	/** Has to be called after the node has stopped. */
+	@Override
+	public void close() {
+		this.closed.countDown();
+		if (tokenIn(this.directory).equals(this.token)) {
+			delete(this.directory.resolve(WRITER));
+		}
+		this.storage.close();
+	}
+
+}

@@ -1,0 +1,159 @@
+package io.omnipaxos.autoconfigure.internal.settings;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * A key below {@code omnipaxos} that is no property of this library.
+ *
+ * @param key the key as it was written
+ * @param nearest the most similar property
+ * @param misspelt whether the key is so similar that it was probably meant as that
+ */
+public record UnknownProperty(String key, String nearest, boolean misspelt) {
+
+	private static final Logger logger = LoggerFactory.getLogger(UnknownProperty.class);
+
+	/** The second is the result of one indentation too many in YAML. */
+	private static final List<ConfigurationPropertyName> PREFIXES = List.of(ConfigurationPropertyName.of("omnipaxos"),
+			ConfigurationPropertyName.of("spring.omnipaxos"));
+
+	/** Kubernetes sets these for each service, whose name may begin with the prefix. */
+	private static final Pattern SERVICE_VARIABLE = Pattern
+		.compile("\\w+_(SERVICE_(HOST|PORT)|PORT_[0-9]+_(TCP|UDP|SCTP))\\w*=.*|\\w+_PORT=(tcp|udp|sctp)://.*");
+
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
+
+	/** Most letters that a typing error changes. */
+	private static final int TYPO = 2;
+
+	/** Returns the unknown keys of all sources, in the order of their precedence. */
+	public static List<UnknownProperty> in(ConfigurableEnvironment environment) {
+		List<Setting> settings = environment.getPropertySources().stream().flatMap(Setting::in).toList();
+		List<Setting> own = settings.stream()
+			.filter((setting) -> PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(setting.name())))
+			.toList();
+		if (own.isEmpty()) {
+			return List.of();
+		}
+		KnownProperties known = KnownProperties.read();
+		KnownProperties variables = known.withoutHyphens();
+		List<Setting> unknown = own.stream()
+			.filter((setting) -> !known.contains(setting.name()) && !setting.value().isEmpty())
+			.filter((setting) -> !setting.variable() || !(variables.contains(setting.name())
+					|| SERVICE_VARIABLE.matcher(setting.key() + "=" + setting.value()).matches()))
+			.toList();
+		// Reading all values may decrypt or fetch secrets.
+		if (unknown.isEmpty()) {
+			return List.of();
+		}
+		Set<ConfigurationPropertyName> referenced = settings.stream()
+			.flatMap((setting) -> PLACEHOLDER.matcher(setting.value()).results())
+			.flatMap((found) -> Stream.of(nameOf(found.group(1), false), nameOf(found.group(1), true)))
+			.collect(Collectors.toSet());
+		return unknown.stream()
+			.filter((setting) -> !referenced.contains(setting.name()))
+			.flatMap((setting) -> nearest(setting, known).stream())
+			.distinct()
+			.toList();
+	}
+
+	private static ConfigurationPropertyName nameOf(String key, boolean variable) {
+		return variable ? ConfigurationPropertyName.adapt(key.replace('.', '_').replace('-', '_'), '_')
+				: ConfigurationPropertyName.adapt(key, '.');
+	}
+
+	private static Optional<UnknownProperty> nearest(Setting setting, KnownProperties known) {
+		List<String> typed = elementsOf(setting.name());
+		return known.all()
+			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
+				.thenComparingInt((name) -> edits(String.join("", typed), String.join("", elementsOf(name)))))
+			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
+					distance(typed, elementsOf(name)) <= TYPO));
+	}
+
+	private static List<String> elementsOf(ConfigurationPropertyName name) {
+		return IntStream.range(0, name.getNumberOfElements())
+			.mapToObj((index) -> name.getElement(index, Form.UNIFORM))
+			.toList();
+	}
+
+	/** A key that is nested too deeply or in the wrong place is as near as a typo. */
+	private static int distance(List<String> typed, List<String> known) {
+		if (Collections.indexOfSubList(typed, known) >= 0) {
+			return 0;
+		}
+		String last = known.get(known.size() - 1);
+		boolean misplaced = typed.stream().anyMatch((element) -> edits(element, last) <= last.length() / 5);
+		return Math.min(edits(String.join("", typed), String.join("", known)), misplaced ? TYPO : Integer.MAX_VALUE);
+	}
+
+	/** Returns the Levenshtein distance. */
+	private static int edits(String from, String to) {
+		int[] previous = IntStream.rangeClosed(0, to.length()).toArray();
+		for (int row = 0; row < from.length(); row++) {
+			int[] current = new int[previous.length];
+			current[0] = row + 1;
+			for (int column = 0; column < to.length(); column++) {
+				int replaced = previous[column] + ((from.charAt(row) == to.charAt(column)) ? 0 : 1);
+				current[column + 1] = Math.min(replaced, Math.min(previous[column + 1], current[column]) + 1);
+			}
+			previous = current;
+		}
+		return previous[to.length()];
+	}
+
+	/**
+	 * One entry of a source.
+	 *
+	 * @param key key as it was written
+	 * @param name key as Spring Boot reads it
+	 * @param source its source
+	 * @param variable whether it is an environment variable
+	 */
+	private record Setting(String key, ConfigurationPropertyName name, PropertySource<?> source, boolean variable) {
+
+		static Stream<Setting> in(PropertySource<?> source) {
+			if (!(source instanceof EnumerablePropertySource<?> listed)) {
+				return Stream.empty();
+			}
+			boolean variable = source instanceof SystemEnvironmentPropertySource;
+			return Stream.of(listed.getPropertyNames())
+				.map((key) -> new Setting(key, nameOf(key, variable && !key.contains(".")), source, variable));
+		}
+
+		/**
+		 * Returns the value with its placeholders, which may be a secret. The application
+		 * may not need it, so one that can't be read is empty.
+		 */
+		String value() {
+			try {
+				return Objects.toString(this.source.getProperty(this.key), "");
+			}
+			catch (RuntimeException ex) {
+				logger.debug("Can't read the value of '{}'", this.key, ex);
+				return "";
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,257 @@
+package io.omnipaxos.autoconfigure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.beans.BeansException;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.annotation.Configurations;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
+import org.springframework.context.LifecycleProcessor;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.mock.web.MockServletContext;
+import org.springframework.util.FileSystemUtils;
+
+import io.omnipaxos.autoconfigure.discovery.OmniPaxosDiscoveryAutoConfiguration;
+import io.omnipaxos.autoconfigure.discovery.OmniPaxosNetworkAutoConfiguration;
+import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
+import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
+import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDatabaseAutoConfiguration;
+import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
+import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
+import io.omnipaxos.autoconfigure.rocksdb.OmniPaxosRocksDbStorageAutoConfiguration;
+import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.internal.shared.Anchor;
+import io.omnipaxos.core.internal.shared.SharedLog;
+import io.omnipaxos.core.internal.shared.SharedStorage.Append;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageOp;
+import io.omnipaxos.node.LocalNetwork;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.storage.file.FileStorageFactory;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+
+/**
+ * The node ID, the name of the cluster and the storage for each combination of settings.
+ * If a release changes one of them for an application, that starts without its data.
+ */
+class ClusterModeTests {
+
+	private static final String APPLICATION = "modes";
+
+	private static final Class<?>[] CONFIGURATIONS = Configurations
+		.getClasses(AutoConfigurations.of(OmniPaxosAutoConfiguration.class, OmniPaxosDiscoveryAutoConfiguration.class,
+				OmniPaxosNetworkAutoConfiguration.class, OmniPaxosDatabaseAutoConfiguration.class,
+				OmniPaxosFileStorageAutoConfiguration.class, OmniPaxosHttpTransportAutoConfiguration.class,
+				OmniPaxosJdbcStorageAutoConfiguration.class, OmniPaxosRocksDbStorageAutoConfiguration.class,
+				OmniPaxosLogAutoConfiguration.class, DataSourceAutoConfiguration.class));
+
+	@TempDir
+	private Path directory;
+
+	@AfterEach
+	void deleteTheSharedDirectory() throws IOException {
+		FileSystemUtils.deleteRecursively(Path.of("data", "omnipaxos", APPLICATION));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			server.pid=2 cluster.nodes=2                                            | 2 omnipaxos Jdbc
+			server.pid=kv-2 cluster.nodes=2 cluster.name=shop storage.type=memory   | 2 shop Memory
+			server.pid=2 cluster.nodes=2 storage.type=file storage.file.path=DIR    | 2 omnipaxos File
+			server.pid=2 cluster.nodes=2 cluster.discovery=dns:localhost            | 2 omnipaxos Jdbc
+			config-file=DIR/node.toml                                               | 3 omnipaxos Jdbc
+			cluster.discovery=directory                                             | 1 modes File
+			cluster.discovery=Directory cluster.founders=3                          | 1 modes File
+			cluster.discovery=dns:localhost                                         | random modes Memory
+			cluster.discovery=127.0.0.1:1,127.0.0.1:2,127.0.0.1:3 cluster.name=shop | random shop Memory
+			cluster.discovery=dns:localhost storage.type=memory                     | random modes Memory
+			cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR | random modes File
+			cluster.discovery=dns:a storage.type=rocksdb storage.rocksdb.path=DIR/a | random modes RocksDb
+			cluster.discovery=dns:localhost storage.type=file                       | refuses storage.file.path
+			cluster.discovery=dns:localhost storage.type=jdbc                       | refuses storage.type
+			cluster.discovery=dns:localhost cluster.nodes=1,2,3                     | refuses cluster.discovery
+			cluster.discovery=database                                              | random modes LocalLogs
+			cluster.discovery=Database cluster.name=shop storage.type=jdbc          | random shop LocalLogs
+			cluster.discovery=database storage.type=file storage.file.path=DIR      | refuses storage.type
+			cluster.discovery=database cluster.nodes=1,2,3                          | refuses cluster.discovery
+			cluster.nodes=1,2,3                                                     | refuses server.pid
+			storage.type=jdbc                                                       | refuses server.pid
+			""")
+	void outsideOfTests(String settings, String expected) throws IOException {
+		Files.writeString(this.directory.resolve("node.toml"), """
+				[cluster_config]
+				configuration_id = 1
+				nodes = [3]
+				[server_config]
+				pid = 3
+				""");
+		assertThat(outsideOfTheTest(settings)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			''                                                                      | 1 modes Memory
+			cluster.discovery=directory                                             | 1 modes Memory
+			cluster.discovery=dns:localhost cluster.name=shop storage.type=jdbc     | 1 shop Memory
+			cluster.discovery=database                                              | 1 modes Memory
+			server.pid=2 cluster.nodes=2                                            | 2 omnipaxos Jdbc
+			""")
+	void inATest(String settings, String expected) {
+		assertThat(node(settings)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "file, File", "rocksdb, RocksDb" })
+	void aDiskKeepsItsNodeIdAndItsCluster(String type, String storage) {
+		String path = " storage.%s.path=DIR".formatted(type);
+		String disk = path + " storage.type=" + type;
+		String found = "cluster.discovery=dns:localhost";
+		assertThat(outsideOfTheTest("server.pid=2 cluster.nodes=2" + disk)).isEqualTo("2 omnipaxos " + storage);
+
+		assertThat(outsideOfTheTest(found + disk)).isEqualTo("refuses cluster.name");
+		assertThat(outsideOfTheTest(found + path)).isEqualTo("refuses storage.type");
+		assertThat(outsideOfTheTest(found + disk + " cluster.name=omnipaxos")).isEqualTo("2 omnipaxos " + storage);
+	}
+
+	/** It would write to the developer's log. */
+	@Test
+	void anApplicationWithoutSettingsOnAnotherThreadOfATestIsATest() {
+		assertThat(outsideOfTheTest("")).isEqualTo("1 modes Memory");
+	}
+
+	@Test
+	void logsInTheDatabaseAreNotLeftBehind() {
+		String url = "jdbc:h2:file:" + this.directory.resolve("shop");
+		DataSource database = new DriverManagerDataSource(url);
+		Consumer<GenericApplicationContext> beans = (context) -> context.registerBean(DataSource.class, () -> database);
+		String disk = "cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR/disk";
+		try (JdbcSharedStorage tables = new JdbcSharedStorage(database, APPLICATION)) {
+			tables.createTables();
+			tables.begin(1);
+			tables.register(List.of(new SharedLog("orders", 1, null, null)));
+			tables.append(List.of(new Append(Anchor.origin(1), 7, List.of())));
+
+			assertThatThrownBy(() -> outsideOfTheTest(disk, beans))
+				.hasRootCauseInstanceOf(LogsElsewhereException.class);
+			tables.markMoved("file:/disk");
+			assertThat(outsideOfTheTest(disk, beans)).isEqualTo("random modes File");
+		}
+	}
+
+	@Test
+	void theLogOfThisMachineIsNotLeftBehindForAnEmptyDatabase() {
+		try (StorageFactory files = new FileStorageFactory(Path.of("data", "omnipaxos", APPLICATION, "log"),
+				APPLICATION, new NodeId(1)); Storage log = files.open("orders")) {
+			log.load();
+			log.write(List.of(new StorageOp.Append(0,
+					List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1), Payload.EMPTY)))));
+		}
+
+		assertThatThrownBy(() -> outsideOfTheTest("cluster.discovery=database"))
+			.hasRootCauseInstanceOf(LogsElsewhereException.class);
+	}
+
+	@Test
+	void aConfigOfTheApplicationReplacesTheNodeId() {
+		Consumer<GenericApplicationContext> config = (context) -> context.registerBean(OmniPaxosConfig.class,
+				() -> new OmniPaxosConfig(ClusterConfig.of(1, 7), ServerConfig.of(new NodeId(7))));
+		assertThat(outsideOfTheTest("", config)).isEqualTo("7 omnipaxos Jdbc");
+		assertThat(node("", config)).isEqualTo("7 omnipaxos Jdbc");
+		assertThat(outsideOfTheTest("cluster.discovery=dns:localhost", config)).isEqualTo("7 modes Memory");
+	}
+
+	@Test
+	void aStorageOfTheApplicationNeedsANodeId() {
+		Consumer<GenericApplicationContext> storage = (context) -> context.registerBean(StorageFactory.class,
+				() -> new MemoryStorageFactory("own", 0));
+		assertThat(outsideOfTheTest("", storage)).isEqualTo("refuses server.pid");
+		assertThat(outsideOfTheTest("server.pid=2 cluster.nodes=2", storage)).isEqualTo("2 omnipaxos Memory");
+	}
+
+	@Test
+	void aTransportOfTheApplicationNeedsANodeId() {
+		Consumer<GenericApplicationContext> transport = (context) -> context.registerBean(Transport.class,
+				() -> new LocalNetwork().transport());
+		assertThat(outsideOfTheTest("", transport)).isEqualTo("refuses server.pid");
+		assertThat(outsideOfTheTest("server.pid=2 cluster.nodes=1,2", transport)).isEqualTo("2 omnipaxos Jdbc");
+	}
+
+	private String outsideOfTheTest(String settings) {
+		return outsideOfTheTest(settings, (context) -> {
+		});
+	}
+
+	private String outsideOfTheTest(String settings, Consumer<GenericApplicationContext> beans) {
+		return CompletableFuture.supplyAsync(() -> node(settings, beans), (task) -> new Thread(task).start()).join();
+	}
+
+	private String node(String settings) {
+		return node(settings, (context) -> {
+		});
+	}
+
+	/** Creates the beans of an application with a data source, and starts none. */
+	private String node(String settings, Consumer<GenericApplicationContext> beans) {
+		try (var context = new AnnotationConfigServletWebApplicationContext()) {
+			context.setServletContext(new MockServletContext());
+			TestPropertyValues
+				.of("spring.application.name=" + APPLICATION, "spring.datasource.generate-unique-name=true")
+				.and(Stream.of(settings.split(" "))
+					.filter((setting) -> !setting.isEmpty())
+					.map((setting) -> "omnipaxos." + setting.replace("DIR", this.directory.toString())))
+				.applyTo(context);
+			context.registerBean("lifecycleProcessor", LifecycleProcessor.class, () -> mock(LifecycleProcessor.class));
+			beans.accept(context);
+			context.register(OneLog.class);
+			context.register(CONFIGURATIONS);
+			context.refresh();
+			return describe(context.getBean(OmniPaxosNode.class), context.getBean(StorageFactory.class));
+		}
+		catch (BeansException | InvalidConfigurationPropertyValueException ex) {
+			if (NestedExceptionUtils
+				.getMostSpecificCause(ex) instanceof InvalidConfigurationPropertyValueException refusal) {
+				return refusal.getName().replace("omnipaxos.", "refuses ");
+			}
+			throw ex;
+		}
+	}
+
+	private static String describe(OmniPaxosNode node, StorageFactory storage) {
+		long id = node.config().server().pid().value();
+		return "%s %s %s".formatted((id > 1000) ? "random" : id, node.clusterName(),
+				storage.getClass().getSimpleName().replace("StorageFactory", ""));
+	}
+
+}

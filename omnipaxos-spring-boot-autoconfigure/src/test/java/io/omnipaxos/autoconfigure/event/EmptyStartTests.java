@@ -1,0 +1,387 @@
+package io.omnipaxos.autoconfigure.event;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpointAutoConfiguration;
+import io.omnipaxos.autoconfigure.discovery.OmniPaxosDiscoveryAutoConfiguration;
+import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.autoconfigure.lock.OmniPaxosLockAutoConfiguration;
+import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.MissingDataException;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.Command;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.spring.event.OnEvents;
+import io.omnipaxos.spring.event.Projection;
+import io.omnipaxos.spring.event.StartOver;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.annotation.Configurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** A cluster finds the position of another cluster of its name in the database. */
+@ExtendWith(OutputCaptureExtension.class)
+class EmptyStartTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+	private static final String NAME = "omnipaxos.cluster.name=hotel";
+
+	private static final AutoConfigurations NODE = AutoConfigurations.of(OmniPaxosAutoConfiguration.class,
+			OmniPaxosLogAutoConfiguration.class, OmniPaxosDiscoveryAutoConfiguration.class,
+			OmniPaxosFileStorageAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class,
+			OmniPaxosProjectionAutoConfiguration.class, OmniPaxosEndpointAutoConfiguration.class);
+
+	private final Database database = new Database();
+
+	private final JdbcTemplate jdbc = new JdbcTemplate(this.database);
+
+	private final ApplicationContextRunner inTest = new ApplicationContextRunner().withConfiguration(NODE)
+		.withBean(DataSource.class, () -> this.database)
+		.withBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(this.database))
+		.withBean(JdbcTemplate.class, () -> this.jdbc)
+		.withUserConfiguration(Hotel.class)
+		.withPropertyValues(NAME, "omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1",
+				"omnipaxos.election-timeout=50ms", "management.endpoints.web.exposure.include=omnipaxos");
+
+	private final ApplicationContextRunner production = this.inTest
+		.withPropertyValues("omnipaxos.projections.accept-empty-start=false");
+
+	@BeforeEach
+	void createTable() {
+		this.jdbc.execute("CREATE TABLE booking (guest VARCHAR(20))");
+	}
+
+	@Test
+	void aNewClusterInMemoryTakesNoWritesAndDeletesNothingUntilAnOperatorAcceptsIt() {
+		book(this.production, "Ann");
+
+		this.production.run((context) -> {
+			assertRefused(context, HealthCode.EMPTY_START, "the row 'bookings'", "{\"acceptEmptyStart\": true}");
+			assertThat(context.getBean(Hotel.class).locks.tryLock("job", PATIENCE)).failsWithin(PATIENCE);
+			assertThat(guests()).containsExactly("Ann");
+			assertThat(backup(context, "true")).isEqualTo(503);
+			assertThat(backup(context, "local")).isEqualTo(200);
+			assertThat(context.getBean(OmniPaxosEndpoint.class)
+				.change(SecurityContext.NONE, null, null, null, null, null, null, true, null, true)
+				.getStatus()).as("together with 'alone'").isEqualTo(400);
+
+			assertThat(accept(context)).isEqualTo(200);
+			assertThat(book(context, "Bob")).succeedsWithin(PATIENCE).isEqualTo(true);
+			await().atMost(PATIENCE).until(() -> guests().equals(List.of("Bob")));
+			await().until(context.getBean(ProgressWatch.class).health()::isUp);
+			assertThat(accept(context)).isEqualTo(409);
+			assertThat(backup(context, "true")).isEqualTo(200);
+		});
+
+		this.production.run((context) -> assertRefused(context, HealthCode.EMPTY_START));
+	}
+
+	@Test
+	void aWriteThatArrivesBeforeTheCheckWaitsForIt() {
+		book(this.production, "Ann");
+		this.database.slow = new CompletableFuture<>();
+
+		this.production.run((context) -> {
+			CompletableFuture<Boolean> early = book(context, "Bob");
+			Replicated<Rooms> rooms = context.getBean(Hotel.class).rooms;
+			assertThat(rooms.read((state) -> state.guests.size())).succeedsWithin(PATIENCE).isEqualTo(0);
+			assertThat(early).isNotDone();
+			assertThat(backup(context, "true")).isEqualTo(503);
+			assertThat(context.getBean(ProgressWatch.class).health().isUp()).isFalse();
+
+			this.database.slow.complete(null);
+			assertThat(early).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(MissingDataException.class);
+			assertThat(rooms.log().indexes().accepted()).isZero();
+		});
+	}
+
+	@Test
+	void aNodeThatGetsTheSameLogContinues() {
+		StorageFactory kept = new MemoryStorageFactory("kept", 0);
+		ApplicationContextRunner joining = this.production.withBean(StorageFactory.class, () -> kept);
+		book(joining, "Ann");
+
+		joining.run((context) -> assertThat(book(context, "Bob")).succeedsWithin(PATIENCE).isEqualTo(false));
+	}
+
+	@Test
+	void testsStartOverWithoutASetting() {
+		book(this.inTest, "Ann");
+		book(this.inTest, "Bob");
+	}
+
+	@Test
+	void anApplicationStartsOverOnTheRowsOfATest(@TempDir Path data) {
+		book(this.inTest, "Ann");
+		book(inFiles(data), "Bob");
+	}
+
+	@Test
+	void anApplicationThatTheBuildStartsOnlyDeletesTheRowsOfTests(@TempDir Path data) {
+		nextToTheTest((context) -> bookFirst(context, "Ann"));
+		nextToTheTest((context) -> bookFirst(context, "Bob"));
+		book(inFiles(data), "Cem");
+
+		nextToTheTest((context) -> assertRefused(context, HealthCode.EMPTY_START));
+		assertThat(guests()).containsExactly("Cem");
+	}
+
+	@Test
+	void theSettingForDevelopersWarnsAtEachStart(CapturedOutput output) {
+		book(this.production, "Ann");
+		book(this.inTest.withPropertyValues("omnipaxos.projections.accept-empty-start=true"), "Bob");
+
+		assertThat(output).contains("In production, remove 'omnipaxos.projections.accept-empty-start'");
+	}
+
+	@Test
+	void filesThatWereDeletedOnTheSameMachineStartOver(@TempDir Path data) throws IOException {
+		book(inFiles(data), "Ann");
+		FileSystemUtils.deleteRecursively(data);
+		book(inFiles(data), "Bob");
+	}
+
+	@Test
+	void theRowsStayIfASettingNamesAnotherDirectory(@TempDir Path data, @TempDir Path misspelt) {
+		book(inFiles(data), "Ann");
+
+		inFiles(misspelt).run((context) -> assertRefused(context, HealthCode.POSITION_TAKEN, data.toString()));
+		assertThat(guests()).containsExactly("Ann");
+	}
+
+	@Test
+	void theRowsStayIfAPodOfTheSameNameHasLostItsVolume(@TempDir Path data) throws IOException {
+		String[] pod = { "spring.main.cloud-platform=kubernetes", "omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1",
+				"omnipaxos.storage.type=file", "omnipaxos.storage.file.path=" + data };
+		nextToTheTest((context) -> bookFirst(context, "Ann"), pod);
+		FileSystemUtils.deleteRecursively(data);
+
+		nextToTheTest((context) -> assertRefused(context, HealthCode.POSITION_TAKEN), pod);
+		assertThat(guests()).containsExactly("Ann");
+	}
+
+	@Test
+	void aNewHostNameDoesNotMatterWithTheSameData(@TempDir Path data) {
+		book(inFiles(data), "Ann");
+		moveToAnotherMachine();
+
+		inFiles(data).run((context) -> assertThat(book(context, "Bob")).succeedsWithin(PATIENCE).isEqualTo(false));
+	}
+
+	@Test
+	void theRowsOfAClusterOnAnotherMachineStay(@TempDir Path there, @TempDir Path here) {
+		book(inFiles(there), "Ann");
+		moveToAnotherMachine();
+
+		inFiles(here).withPropertyValues("omnipaxos.projections.accept-empty-start=true")
+			.run((context) -> assertRefused(context, HealthCode.POSITION_TAKEN, "on shop-2",
+					"'omnipaxos.cluster.discovery'"));
+		assertThat(guests()).containsExactly("Ann");
+	}
+
+	@Test
+	void aBackupThatIsRestoredOnAnotherMachineStartsOver(@TempDir Path data, @TempDir Path backup) throws IOException {
+		book(inFiles(data), "Ann");
+		FileSystemUtils.copyRecursively(data, backup);
+		inFiles(data).run((context) -> {
+			assertThat(context.getBean(Hotel.class).rooms.submit(new Book("8", "Bob"))).succeedsWithin(PATIENCE);
+			await().atMost(PATIENCE).until(() -> guests().size() == 2);
+		});
+		moveToAnotherMachine();
+
+		inFiles(backup).run((context) -> {
+			await().atMost(PATIENCE).until(() -> guests().equals(List.of("Ann")));
+			assertThat(book(context, "Cem")).succeedsWithin(PATIENCE).isEqualTo(false);
+		});
+	}
+
+	@Test
+	void theTableOfThePreviousReleaseIsUnderstood(@TempDir Path data) {
+		book(this.production, "Ann");
+		this.jdbc.execute("ALTER TABLE omnipaxos_projection DROP COLUMN written_by");
+
+		inFiles(data).run((context) -> assertRefused(context, HealthCode.POSITION_TAKEN));
+		assertThat(guests()).containsExactly("Ann");
+	}
+
+	private ApplicationContextRunner inFiles(Path directory) {
+		return this.production.withPropertyValues("omnipaxos.storage.type=file",
+				"omnipaxos.storage.file.path=" + directory);
+	}
+
+	private void moveToAnotherMachine() {
+		assertThat(this.jdbc.update("UPDATE omnipaxos_projection SET written_by = 'on shop-2, in /srv/data'")).isOne();
+	}
+
+	private void book(ApplicationContextRunner application, String guest) {
+		application.run((context) -> bookFirst(context, guest));
+	}
+
+	private void bookFirst(ApplicationContext context, String guest) {
+		assertThat(book(context, guest)).succeedsWithin(PATIENCE).isEqualTo(true);
+		await().atMost(PATIENCE).until(() -> guests().equals(List.of(guest)));
+	}
+
+	/** Runs an application that has neither a test nor a context runner on its stack. */
+	private void nextToTheTest(Consumer<ApplicationContext> use, String... settings) {
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			TestPropertyValues.of(NAME, "omnipaxos.election-timeout=50ms").and(settings).applyTo(context);
+			context.registerBean(DataSource.class, () -> this.database);
+			context.registerBean(DataSourceTransactionManager.class,
+					() -> new DataSourceTransactionManager(this.database));
+			context.registerBean(JdbcTemplate.class, () -> this.jdbc);
+			context.register(Hotel.class);
+			context.register(Configurations.getClasses(NODE));
+			CompletableFuture.runAsync(context::refresh, (start) -> new Thread(start).start()).join();
+			use.accept(context);
+		}
+	}
+
+	private static CompletableFuture<Boolean> book(ApplicationContext context, String guest) {
+		return context.getBean(Hotel.class).rooms.submit(new Book("7", guest));
+	}
+
+	private static void assertRefused(ApplicationContext context, HealthCode code, String... texts) {
+		assertThat(book(context, "Bob")).failsWithin(PATIENCE)
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOfSatisfying(MissingDataException.class,
+					(refusal) -> assertThat(refusal.code()).isEqualTo(code));
+		await().untilAsserted(() -> assertThat(
+				context.getBean(ProgressWatch.class).health().reason(context.getBean(Hotel.class).rooms.log()))
+			.returns(code, HealthReason::code)
+			.matches((reason) -> Stream.of(texts).allMatch(reason.text()::contains)));
+	}
+
+	private static int accept(ApplicationContext context) {
+		return context.getBean(OmniPaxosEndpoint.class)
+			.change(SecurityContext.NONE, null, null, null, null, null, null, null, null, true)
+			.getStatus();
+	}
+
+	private static int backup(ApplicationContext context, String kind) {
+		return context.getBean(OmniPaxosEndpoint.class)
+			.change(SecurityContext.NONE, null, null, null, null, null, null, null, kind, null)
+			.getStatus();
+	}
+
+	private List<String> guests() {
+		return this.jdbc.queryForList("SELECT guest FROM booking ORDER BY guest", String.class);
+	}
+
+	private static final class Database extends DriverManagerDataSource {
+
+		private volatile CompletableFuture<Void> slow = CompletableFuture.completedFuture(null);
+
+		Database() {
+			super("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			// Other threads use the database while the application starts.
+			if (Thread.currentThread().getName().matches("omnipaxos-(positions|follow).*")) {
+				this.slow.join();
+			}
+			return super.getConnection();
+		}
+
+	}
+
+	static class Rooms {
+
+		final Map<String, String> guests = new TreeMap<>();
+
+	}
+
+	record Booked(String guest) {
+	}
+
+	record Book(String room, String guest) implements Command<Rooms, Boolean> {
+
+		@Override
+		public Boolean applyTo(Rooms rooms, Applied at) {
+			boolean free = rooms.guests.putIfAbsent(this.room, this.guest) == null;
+			if (free) {
+				at.publish(new Booked(this.guest));
+			}
+			return free;
+		}
+
+	}
+
+	@Projection(name = "bookings")
+	static class Hotel {
+
+		private final Replicated<Rooms> rooms;
+
+		private final ClusterLocks locks;
+
+		private final JdbcTemplate jdbc;
+
+		Hotel(Replicated<Rooms> rooms, ClusterLocks locks, JdbcTemplate jdbc) {
+			this.rooms = rooms;
+			this.locks = locks;
+			this.jdbc = jdbc;
+		}
+
+		@Bean
+		static StateType<Rooms> roomsStateType() {
+			return StateType.of(Rooms.class, Book.class).publishing(Booked.class);
+		}
+
+		@OnEvents
+		void on(Booked booked) {
+			this.jdbc.update("INSERT INTO booking VALUES (?)", booked.guest());
+		}
+
+		@StartOver
+		void startOver(Rooms state) {
+			this.jdbc.update("DELETE FROM booking");
+			state.guests.values().forEach((guest) -> on(new Booked(guest)));
+		}
+
+	}
+
+}

@@ -1,0 +1,60 @@
+package io.omnipaxos.autoconfigure.jdbc;
+
+import java.util.List;
+import java.util.UUID;
+
+import javax.sql.DataSource;
+
+import io.omnipaxos.core.internal.shared.SharedLog;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/** Applications with a cluster name start after the logs of {@code kv} have arrived. */
+class SharedTablesTests {
+
+	private final DataSource database = new DriverManagerDataSource(
+			"jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+
+	@BeforeEach
+	void restore() {
+		try (JdbcSharedStorage tables = new JdbcSharedStorage(this.database, "kv")) {
+			tables.createTables();
+			tables.replace(List.of(), List.of(new SharedLog("seats", 1, null, null)));
+		}
+	}
+
+	@Test
+	void anotherNameOnlyStartsEmptyOnceAnInstanceHasUsedThem() {
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class).isThrownBy(() -> start("shop"))
+			.withMessageContainingAll("set it to 'kv'", "'database-kv'");
+
+		start("kv");
+
+		assertThatNoException().isThrownBy(() -> start("shop"));
+	}
+
+	@Test
+	void anotherNameStartsIfTheyAreGivenUp() {
+		assertThatNoException().isThrownBy(() -> start("shop", "database-kv"));
+	}
+
+	@Test
+	void anApplicationThatHasLogsStarts() {
+		try (JdbcSharedStorage tables = new JdbcSharedStorage(this.database, "books")) {
+			tables.register(List.of(new SharedLog("seats", 2, null, null)));
+		}
+		assertThatNoException().isThrownBy(() -> start("books"));
+	}
+
+	private void start(String cluster, String... givenUp) {
+		new SharedTables(this.database, cluster).prepare(new OmniPaxosJdbcProperties(), true, List.of(givenUp));
+	}
+
+}

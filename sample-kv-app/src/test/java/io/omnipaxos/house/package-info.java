@@ -1,8 +1,0 @@
-/**
- * Rules for the whole project: dependencies, sizes, and documents that agree with the
- * code.
- */
-@NullMarked
-package io.omnipaxos.house;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,228 @@
+package io.omnipaxos.architecture;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares the documents with the code. With {@code -Dapi.rewrite=true}, the table of
+ * properties is written instead of checked.
+ */
+class DocumentationTests {
+
+	private static final Path README = Project.root().resolve("README.md");
+
+	private static final Path LOG = Project.root().resolve("docs/log.md");
+
+	private static final Path WITHOUT_SPRING = Project.root().resolve("docs/without-spring.md");
+
+	private static final Path CONFIGURATION = Project.root().resolve("docs/configuration.md");
+
+	private static final Pattern CODE = Pattern.compile("^```(\\w*)\\R(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+
+	private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.+?)</artifactId>");
+
+	private static final Pattern CLASS = Pattern.compile("\\{@(?:code|link) (?:[a-z.]+\\.)?([A-Z]\\w*)");
+
+	private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(#[^)]*)?\\)");
+
+	private static final Pattern ANCHOR = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
+
+	private static final Pattern HEADING = Pattern.compile("^#+ (.+)$", Pattern.MULTILINE);
+
+	private static final Pattern PROPERTIES = Pattern.compile("(?<=<!-- properties -->\n).*?(?=<!-- /properties -->)",
+			Pattern.DOTALL);
+
+	private static final Pattern VARIABLE = Pattern.compile("(?<=^ {1,12}(- name: )?)OMNIPAXOS_\\w+",
+			Pattern.MULTILINE);
+
+	private static final Pattern NAME = Pattern.compile("`(omnipaxos\\.[a-z0-9.-]+)");
+
+	static Stream<Path> documents() {
+		Path root = Project.root();
+		try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
+			return Stream.concat(Stream
+				.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "benchmarks/README.md",
+						"examples/starter/README.md", "examples/chat/README.md")
+				.map(root::resolve), docs.filter((file) -> file.toString().endsWith(".md")).toList().stream());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** Code that users copy from the documents compiles and runs. */
+	@Test
+	void whatBeginnersReadQuotesCompiledCode() {
+		List<String> sources = Stream
+			.of(Project.sources("src/main/java"), Project.sources("src/test/java"),
+					Project.javaFilesBelow(Project.root().resolve("examples")))
+			.flatMap(List::stream)
+			.map((file) -> withoutLayout(read(file)))
+			.toList();
+		assertThat(Stream.of(README, LOG, WITHOUT_SPRING).flatMap((page) -> code(page, "java").stream())).isNotEmpty()
+			.allSatisfy(
+					(quoted) -> assertThat(sources.stream().filter((source) -> source.contains(withoutLayout(quoted))))
+						.as(quoted)
+						.isNotEmpty());
+	}
+
+	@Test
+	void theReadmeQuotesTheConfigurationOfTheKeyValueStore() {
+		Path tutorial = Project.root().resolve("sample-kv-app/src/test/resources/tutorial.yml");
+		assertThat(code(README, "yaml")).containsExactly(read(tutorial));
+	}
+
+	@Test
+	void theReadmeIsShort() {
+		assertThat(words(README)).isLessThanOrEqualTo(900);
+	}
+
+	/** Counts as {@code wc -w} does, so tables and code count, too. */
+	@Test
+	void theManualForUsersIsShort() {
+		Stream<Path> pages = documents()
+			.filter((page) -> page.equals(README) || page.getParent().equals(CONFIGURATION.getParent()));
+		assertThat(pages.mapToInt(DocumentationTests::words).sum()).isLessThanOrEqualTo(21_000);
+	}
+
+	/** In zsh, the shell of macOS, they would be arguments. */
+	@ParameterizedTest
+	@MethodSource("documents")
+	void noCommentFollowsACommand(Path document) {
+		assertThat(
+				Stream.of("", "bash", "sh").flatMap((shell) -> code(document, shell).stream()).flatMap(String::lines))
+			.noneMatch((line) -> line.contains(" # "));
+	}
+
+	/** Users of Gradle copy them from there. */
+	@ParameterizedTest
+	@ValueSource(strings = { "pom.xml", "build.gradle" })
+	void theStarterHasTheDependenciesThatTheManualNames(String file) {
+		String build = read(Project.root().resolve("examples/starter").resolve(file));
+		assertThat(ARTIFACT.matcher(String.join("", code(LOG, "xml"))).results().map((artifact) -> artifact.group(1)))
+			.isNotEmpty()
+			.allSatisfy((artifact) -> assertThat(build).containsPattern("[:>]" + artifact + "\\b"));
+	}
+
+	@Test
+	void theConfigurationPageListsTheProperties() throws IOException {
+		String page = read(CONFIGURATION);
+		String table = PropertyTable.read().markdown();
+		if (Boolean.getBoolean("api.rewrite")) {
+			Files.writeString(CONFIGURATION, PROPERTIES.matcher(page).replaceAll((old) -> table.replace("$", "\\$")));
+			return;
+		}
+		assertThat(PROPERTIES.matcher(page).results().map(MatchResult::group)).containsExactly(table);
+	}
+
+	@Test
+	void everyPropertyIsDescribed() {
+		assertThat(PropertyTable.read().properties()).isNotEmpty()
+			.allSatisfy((property) -> assertThat(property.description()).as(property.name()).isNotBlank());
+	}
+
+	@ParameterizedTest
+	@MethodSource("documents")
+	void propertiesAndMetersThatAreMentionedExist(Path document) {
+		List<String> known = Stream
+			.concat(PropertyTable.read().properties().stream().map(PropertyTable.Property::name),
+					OperationsGuideTests.meters().stream())
+			.toList();
+		assertThat(NAME.matcher(read(document)).results().map((name) -> name.group(1)))
+			.allSatisfy((name) -> assertThat(known)
+				.anyMatch((property) -> property.equals(name) || property.startsWith(name + ".")));
+	}
+
+	/** Spring Boot ignores variables that it does not know. */
+	@ParameterizedTest
+	@ValueSource(strings = { "compose.yaml", "kubernetes/deployment.yaml", "kubernetes/kv.yaml" })
+	void variablesOfDeploymentsAreProperties(String file) {
+		List<String> known = PropertyTable.read()
+			.properties()
+			.stream()
+			.map((property) -> property.name().replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT))
+			.toList();
+		assertThat(VARIABLE.matcher(read(Project.root().resolve("deploy").resolve(file)))
+			.results()
+			.map(MatchResult::group)).isNotEmpty().isSubsetOf(known);
+	}
+
+	/** Types that the description of a package recommends to read first exist. */
+	@Test
+	void packagesNameClassesThatExist() {
+		List<Path> sources = Project.sources("src/main/java");
+		Set<String> classes = sources.stream()
+			.map((file) -> file.getFileName().toString().replace(".java", ""))
+			.collect(Collectors.toSet());
+		assertThat(sources.stream()
+			.filter((file) -> file.endsWith("package-info.java"))
+			.flatMap((file) -> CLASS.matcher(read(file)).results())
+			.map((name) -> name.group(1))).isNotEmpty().isSubsetOf(classes);
+	}
+
+	@ParameterizedTest
+	@MethodSource("documents")
+	void linksLeadSomewhere(Path document) {
+		assertThat(LINK.matcher(read(document)).results().map((link) -> link.group(1)))
+			.allSatisfy((target) -> assertThat(document.resolveSibling(target)).exists());
+	}
+
+	@ParameterizedTest
+	@MethodSource("documents")
+	void anchorsNameAHeading(Path document) {
+		assertThat(ANCHOR.matcher(read(document)).results()).allSatisfy((link) -> {
+			Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
+			assertThat(anchors(target)).contains(link.group(2));
+		});
+	}
+
+	/** Returns the anchors that GitHub creates for the headings of a document. */
+	private static List<String> anchors(Path document) {
+		return HEADING.matcher(read(document))
+			.results()
+			.map((heading) -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'))
+			.toList();
+	}
+
+	private static List<String> code(Path page, String language) {
+		return CODE.matcher(read(page))
+			.results()
+			.filter((block) -> block.group(1).equals(language))
+			.map((block) -> block.group(2))
+			.toList();
+	}
+
+	private static int words(Path page) {
+		return read(page).strip().split("\\s+").length;
+	}
+
+	private static String withoutLayout(String code) {
+		return code.replaceAll("\\s+", " ").strip();
+	}
+
+	private static String read(Path file) {
+		try {
+			return Files.readString(file);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+}

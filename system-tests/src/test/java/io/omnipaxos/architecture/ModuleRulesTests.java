@@ -1,0 +1,286 @@
+package io.omnipaxos.architecture;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.accessClassesThat;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWhere;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.dependOnClassesThat;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Allowed dependencies between modules. */
+class ModuleRulesTests {
+
+	/** Modules that each module may use, including itself. */
+	private static final Map<String, List<String>> KNOWN_ROOMS = Map.ofEntries( //
+			Map.entry("omnipaxos-core", List.of("core")), //
+			Map.entry("omnipaxos-test", List.of("core", "test")), //
+			Map.entry("omnipaxos-storage", List.of("core", "storage")), //
+			Map.entry("omnipaxos-objects", List.of("objects")), //
+			Map.entry("omnipaxos-log", List.of("core", "objects", "node")), //
+			Map.entry("omnipaxos-node", List.of("core", "objects", "node")), //
+			Map.entry("omnipaxos-work", List.of("core", "objects", "node", "work")), //
+			Map.entry("omnipaxos-simulation", List.of("core", "test", "storage", "node", "simulation")), //
+			Map.entry("omnipaxos-http", List.of("core", "node", "http")), //
+			Map.entry("omnipaxos-spring", List.of("core", "node", "work", "spring")), //
+			Map.entry("omnipaxos-spring-boot-autoconfigure",
+					List.of("core", "storage", "node", "http", "work", "spring", "autoconfigure")), //
+			Map.entry("omnipaxos-spring-boot-test", List.of("core", "node", "autoconfigure", "boot.test")), //
+			Map.entry("omnipaxos-spring-boot-starter-cache",
+					List.of("core", "node", "spring", "autoconfigure", "cache")), //
+			Map.entry("omnipaxos-spring-boot-starter-messaging",
+					List.of("core", "node", "spring", "autoconfigure", "messaging")), //
+			Map.entry("omnipaxos-spring-boot-starter-bucket4j",
+					List.of("core", "node", "spring", "autoconfigure", "bucket4j")), //
+			Map.entry("omnipaxos-spring-boot-starter-session",
+					List.of("core", "node", "spring", "autoconfigure", "session")), //
+			Map.entry("playground", List.of("playground")), //
+			Map.entry("sample-kv-app", List.of("core", "node", "work", "spring", "autoconfigure", "sample.kv")));
+
+	/** Internal packages of other modules that a module may use. */
+	private static final Map<String, List<String>> SHARED_INTERNALS = Map.ofEntries( //
+			Map.entry("omnipaxos-test", List.of("io.omnipaxos.core.internal.shared")), //
+			Map.entry("omnipaxos-storage",
+					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy")), //
+			Map.entry("omnipaxos-log", List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy")), //
+			Map.entry("omnipaxos-spring-boot-autoconfigure",
+					List.of("io.omnipaxos.core.internal.copy", "io.omnipaxos.node.internal.backup",
+							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.core.internal.shared",
+							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal")), //
+			Map.entry("omnipaxos-simulation",
+					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared")), //
+			Map.entry("omnipaxos-spring-boot-starter-cache",
+					List.of("io.omnipaxos.spring.internal", "io.omnipaxos.node.state.internal")), //
+			Map.entry("omnipaxos-spring-boot-starter-messaging", List.of("io.omnipaxos.node.state.internal")), //
+			Map.entry("omnipaxos-spring-boot-starter-session", List.of("io.omnipaxos.node.state.internal")), //
+			Map.entry("omnipaxos-work", List.of("io.omnipaxos.node.lock.internal")), //
+			Map.entry("omnipaxos-spring", List.of("io.omnipaxos.node.lock.internal",
+					"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal")));
+
+	/**
+	 * Classes through which users enter a module. They use its internal packages, and no
+	 * other classes outside of these do.
+	 */
+	private static final String ENTRY = "io\\.omnipaxos\\.(core\\.OmniPaxos|node\\.(OmniPaxos(Config|Node)|ManagedNode)"
+			+ "|http\\.(PeerStreams|PeerStreamServlet|PeerStreamHandler|PeerStreamServer|PeerStreamValve))(\\$.*)?";
+
+	/**
+	 * All except the benchmarks, which may use every module, and which no module uses.
+	 */
+	static Stream<String> modules() {
+		return Project.modules()
+			.stream()
+			.filter((module) -> Files.isDirectory(module.resolve("src/main/java")))
+			.map((module) -> module.getFileName().toString())
+			.filter((module) -> !module.equals("benchmarks"));
+	}
+
+	/** Without this, the rules would pass for modules that are not found. */
+	@Test
+	void everyModuleIsFoundAndHasARule() {
+		assertThat(modules()).containsExactlyInAnyOrderElementsOf(KNOWN_ROOMS.keySet());
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void modulesKnowOnlyTheRoomsBelowThem(String module) {
+		String[] known = KNOWN_ROOMS.get(module)
+			.stream()
+			.map((room) -> "io.omnipaxos." + room + "..")
+			.toArray(String[]::new);
+		noClasses()
+			.should(dependOnClassesThat(resideInAnyPackage("io.omnipaxos..").and(resideOutsideOfPackages(known))))
+			.check(Project.classesOf(module));
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void modulesKeepToTheirRootPackage(String module) {
+		List<String> rooms = KNOWN_ROOMS.get(module);
+		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
+		classes().should().resideInAPackage(own).check(Project.classesOf(module));
+	}
+
+	/**
+	 * Public types in an internal package are for the neighbouring packages. Modules that
+	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
+	 */
+	@ParameterizedTest
+	@MethodSource("modules")
+	void internalPackagesAreKnownInTheirModuleOnly(String module) {
+		List<String> rooms = KNOWN_ROOMS.get(module);
+		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
+		String[] allowed = Stream
+			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test.."),
+					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
+			.toArray(String[]::new);
+		noClasses()
+			.should(dependOnClassesThat(
+					resideInAnyPackage("io.omnipaxos..internal..").and(resideOutsideOfPackages(allowed))))
+			.check(Project.classesOf(module));
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void packagesFormNoCycles(String module) {
+		slices().assignedFrom(new PackageSlices())
+			.should()
+			.beFreeOfCycles()
+			.ignoreDependency(nameMatching(ENTRY), alwaysTrue())
+			.check(Project.classesOf(module));
+	}
+
+	/** On the module path, Java refuses two jars that have the same package. */
+	@Test
+	void noPackageIsSplitBetweenModules() {
+		assertThat(modules()
+			.flatMap((module) -> Project.classesOf(module).stream().map(JavaClass::getPackageName).distinct()))
+			.doesNotHaveDuplicates();
+	}
+
+	@Test
+	void coreKnowsTheJdkAndJSpecifyOnly() {
+		classes().should()
+			.onlyDependOnClassesThat()
+			.resideInAnyPackage("io.omnipaxos.core..", "java..", "org.jspecify..")
+			.check(core());
+	}
+
+	@Test
+	void coreDoesNoInputOrOutput() {
+		noClasses()
+			.should(dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..",
+					"java.sql..", "java.util.logging..")))
+			.andShould(dependOnClassesThat(
+					named("java.io", "File", "FileInputStream", "FileOutputStream", "PrintStream", "RandomAccessFile")))
+			.check(core());
+	}
+
+	@Test
+	void coreReadsNoClockAndHasNoChance() {
+		noClasses()
+			.should(accessClassesThat(named("java.util", "Random", "SplittableRandom", "UUID", "Timer")
+				.or(named("java.security", "SecureRandom"))
+				.or(resideInAnyPackage("java.util.random..", "java.time.."))))
+			.check(core());
+		noClasses().should().callMethod(System.class, "currentTimeMillis").check(core());
+		noClasses().should().callMethod(System.class, "nanoTime").check(core());
+		noClasses().should().callMethod(Math.class, "random").check(core());
+	}
+
+	/**
+	 * Types for the communication between readers and the replica's thread may be
+	 * thread-safe, but must not wait.
+	 */
+	@Test
+	void coreStartsNoThreadAndWaitsForNone() {
+		noClasses()
+			.should(dependOnClassesThat(resideInAnyPackage("java.util.concurrent..")
+				.and(resideOutsideOfPackages("java.util.concurrent.atomic.."))
+				.and(not(named("java.util.concurrent", "ConcurrentHashMap", "ConcurrentHashMap$KeySetView")))))
+			.check(core());
+		noClasses().should(callMethodWhere(target(owner(type(Thread.class))).and(not(target(name("onSpinWait"))))))
+			.check(core());
+		noClasses().should().callConstructorWhere(target(owner(assignableTo(Thread.class)))).check(core());
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void onlyWhatIsMadeForSpringKnowsIt(String module) {
+		if (!module.startsWith("omnipaxos-spring") && !module.equals("sample-kv-app")) {
+			noClasses().should()
+				.dependOnClassesThat()
+				.resideInAPackage("org.springframework..")
+				.check(Project.classesOf(module));
+		}
+	}
+
+	/** A program without a servlet container has no servlets on its class path. */
+	@Test
+	void protocolNodeAndStoragesKnowNoServlets() {
+		for (String module : List.of("omnipaxos-core", "omnipaxos-storage", "omnipaxos-log", "omnipaxos-node",
+				"omnipaxos-test")) {
+			noClasses().should()
+				.dependOnClassesThat()
+				.resideInAPackage("jakarta.servlet..")
+				.check(Project.classesOf(module));
+		}
+	}
+
+	/**
+	 * A client that can send bytes to a node must not be able to choose the classes of
+	 * the resulting objects. Here, as another class would read all modules again.
+	 */
+	@ParameterizedTest
+	@MethodSource("modules")
+	void nothingReadsObjectsWhoseClassesTheSenderChooses(String module) {
+		// Session attributes: only from authenticated peers, and with limits.
+		noClasses().that()
+			.doNotHaveFullyQualifiedName("io.omnipaxos.session.AttributeCodec")
+			.should(dependOnClassesThat(named("java.io", "ObjectInputStream", "ObjectOutputStream", "Externalizable")
+				.or(resideInAnyPackage("java.beans..", "java.rmi.."))
+				.or(named("com.fasterxml.jackson.annotation", "JsonTypeInfo"))))
+			.check(Project.classesOf(module));
+		noClasses().should(callMethodWhere(target(nameMatching("(activate|enable)DefaultTyping.*|setDefaultTyping.*"))))
+			.check(Project.classesOf(module));
+	}
+
+	@Test
+	void everyPackageIsNullMarked() {
+		assertThat(Project.sources("src/main/java")).map(Path::getParent)
+			.allSatisfy((folder) -> assertThat(Files.readString(folder.resolve("package-info.java")))
+				.contains("@NullMarked"));
+	}
+
+	private static JavaClasses core() {
+		return Project.classesOf("omnipaxos-core");
+	}
+
+	private static DescribedPredicate<JavaClass> named(String packageName, String... simpleNames) {
+		List<String> names = Arrays.stream(simpleNames).map((name) -> packageName + "." + name).toList();
+		return DescribedPredicate.describe("are one of " + names, (type) -> names.contains(type.getName()));
+	}
+
+	/** One slice for each package. */
+	private static final class PackageSlices implements SliceAssignment {
+
+		@Override
+		public SliceIdentifier getIdentifierOf(JavaClass type) {
+			return type.getPackageName().startsWith("io.omnipaxos") ? SliceIdentifier.of(type.getPackageName())
+					: SliceIdentifier.ignore();
+		}
+
+		@Override
+		public String getDescription() {
+			return "packages";
+		}
+
+	}
+
+}

@@ -1,0 +1,124 @@
+package io.omnipaxos.released;
+
+import java.io.File;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Every later release has to read the data of earlier ones, and to run the programs that
+ * have written them without recompiling. See {@code released/README.md} in the resources.
+ */
+@Tag("full")
+class ReleasedStorageTests {
+
+	private static final long PATIENCE_SECONDS = 120;
+
+	/** The sample's {@code application.yml} is on the class path. */
+	private static final String NO_SETTINGS = "-Dspring.config.name=none";
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void whatTheFirstReleaseStoredIsReadWholeByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept.zip", "released/written.jar", "Written"))
+			.contains("H2: 201 entries, all as they were", "RocksDB: 201 entries, all as they were");
+	}
+
+	/** The data contain files, states, and a member that has replaced another. */
+	@Test
+	void whatTheSecondReleaseStoredIsReadWholeByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-2.zip", "released/written-2.jar", "WrittenTwo"))
+			.filteredOn((line) -> line.endsWith(" entries and a state, all as they were"))
+			.extracting((line) -> line.substring(0, line.indexOf(':')))
+			.containsExactly("files", "h2", "rocks");
+	}
+
+	/**
+	 * The data contain events that an effect has not handled yet, a due command, and
+	 * locks.
+	 */
+	@Test
+	void whatTheThirdReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-3.zip", "released/written-3.jar", "WrittenThree"))
+			.filteredOn((line) -> line.endsWith(" and locks, all as they were"))
+			.extracting((line) -> line.substring(0, line.indexOf(':')))
+			.containsExactly("files", "h2", "rocks");
+	}
+
+	/**
+	 * The data are the directory of an application without settings, with durable methods
+	 * in each state.
+	 */
+	@Test
+	void whatTheFourthReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-4.zip", "released/written-4.jar", "fourth.WrittenFour"))
+			.contains("shared directory: a state, works and locks, all as they were");
+	}
+
+	/**
+	 * The data are workflows with numbers of every class, messages and children, in a
+	 * snapshot and in the commands after it.
+	 */
+	@Test
+	void whatTheFifthReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-5.zip", "released/written-5.jar", "fifth.WrittenFive"))
+			.contains("workflows with values, messages and children, all as they were");
+	}
+
+	private List<String> open(String storages, String jar, String program) throws Exception {
+		unpack(storages);
+		Path output = this.directory.resolve("output");
+
+		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-cp",
+				resource(jar) + File.pathSeparator + System.getProperty("java.class.path"), program, "open",
+				this.directory.toString())
+			.directory(this.directory.toFile())
+			.redirectErrorStream(true)
+			.redirectOutput(output.toFile())
+			.start();
+		try {
+			assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("it ends").isTrue();
+		}
+		finally {
+			process.destroyForcibly();
+		}
+
+		List<String> lines = Files.readAllLines(output);
+		assertThat(process.exitValue()).as(String.join("\n", lines)).isZero();
+		return lines;
+	}
+
+	private void unpack(String resource) throws Exception {
+		try (InputStream in = Files.newInputStream(resource(resource)); ZipInputStream zip = new ZipInputStream(in)) {
+			for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+				Path file = this.directory.resolve(entry.getName());
+				if (entry.isDirectory()) {
+					Files.createDirectories(file);
+				}
+				else {
+					Files.createDirectories(file.getParent());
+					Files.copy(zip, file);
+				}
+			}
+		}
+	}
+
+	private static Path resource(String name) throws Exception {
+		return Path.of(Objects.requireNonNull(ReleasedStorageTests.class.getClassLoader().getResource(name)).toURI());
+	}
+
+}

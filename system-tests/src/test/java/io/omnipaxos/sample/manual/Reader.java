@@ -1,0 +1,37 @@
+package io.omnipaxos.sample.manual;
+
+import java.util.regex.Pattern;
+
+/** The kinds of readers who type commands of the manual, each with a separate test. */
+enum Reader {
+
+	/** Runs the sample: {@link GettingStartedIT}. */
+	NEWCOMER("docs/(getting-started|inside/peer-streams)\\.md", ""),
+
+	/** Builds an application from the one to copy: {@link OwnApplicationIT}. */
+	LEARNER("docs/tutorial\\.md", ""),
+
+	/** Has the project before the first build: {@link FreshCloneIT}. */
+	DEVELOPER("(?!docs/(getting-started|tutorial)\\.md)", "mvn |\\./run-cluster|java .*sample-kv-app/target"),
+
+	/** Runs an application on separate hosts: {@link OperatorIT}. */
+	OPERATOR("docs/(maintenance|members|operations|troubleshooting)\\.md",
+			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/|omnipaxos"),
+
+	/** Takes the data of an application to another mode: {@link MovingIT}. */
+	MOVER("docs/(backup|moving)\\.md", "omnipaxos |curl ");
+
+	private final Pattern pages;
+
+	private final Pattern beginning;
+
+	Reader(String pages, String beginning) {
+		this.pages = Pattern.compile(pages);
+		this.beginning = Pattern.compile(beginning);
+	}
+
+	boolean types(String page, Command command) {
+		return this.pages.matcher(page).lookingAt() && this.beginning.matcher(command.text()).lookingAt();
+	}
+
+}
