@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 
 import io.omnipaxos.core.model.NodeId;
@@ -15,6 +15,7 @@ import io.omnipaxos.core.storage.StorageOp.Append;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import static io.omnipaxos.test.storage.StorageSamples.bytes;
 import static io.omnipaxos.test.storage.StorageSamples.command;
@@ -24,6 +25,7 @@ import static org.awaitility.Awaitility.await;
 
 /** A pipe without a reader simulates a disk that does not respond. */
 @Tag("full")
+@Isolated("looks at all threads of the process")
 class StalledDiskTests {
 
 	@TempDir
@@ -46,6 +48,8 @@ class StalledDiskTests {
 		Path pipe = pipeFor(this.directory.resolve("node/log-1/segment.new"));
 		append(first, 0);
 		append(second, 0);
+		await("creation of the first segment, which closing would otherwise cancel")
+			.until(StalledDiskTests::isCreatingASegment);
 
 		stopped.close();
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open).withMessageContaining("open already");
@@ -53,12 +57,20 @@ class StalledDiskTests {
 		try (InputStream reader = Files.newInputStream(pipe)) {
 			assertThat(reader.read()).as("end of the attempt").isNegative();
 		}
-		try (StorageFactory next = await().atMost(Duration.ofSeconds(30))
-			.ignoreExceptionsInstanceOf(StorageException.class)
+		try (StorageFactory next = await().ignoreExceptionsInstanceOf(StorageException.class)
 			.until(this::open, (opened) -> true)) {
 			assertThat(next.open("second").load().acceptedIndex()).isEqualTo(1);
 			assertThat(this.directory.resolve("node/log-2/segment.new")).doesNotExist();
 		}
+	}
+
+	private static boolean isCreatingASegment() {
+		return Thread.getAllStackTraces()
+			.values()
+			.stream()
+			.flatMap(Arrays::stream)
+			.anyMatch((frame) -> frame.getClassName().equals(SegmentFile.class.getName())
+					&& frame.getMethodName().equals("create"));
 	}
 
 	private Path pipeFor(Path file) throws IOException, InterruptedException {
