@@ -92,9 +92,9 @@ public final class MembersBenchmark {
 		try (ClusterProcesses cluster = new ClusterProcesses(kind, 3, SPARES, directory, jvm)) {
 			int half = (int) (fill(cluster.leader(), entries) / 2);
 			MembersBenchmark benchmark = new MembersBenchmark(kind, cluster, directory, half, SECONDS_BEFORE);
-			System.out.println(benchmark.replace("a follower", false, 1).line());
-			System.out.println(benchmark.replace("the leader", true, 0).line());
-			System.out.println(benchmark.replace("a majority", true, 1).line());
+			System.out.println(benchmark.replace("a follower", cluster.leader(), false, 1).line());
+			System.out.println(benchmark.replace("the leader", cluster.leader(), true, 0).line());
+			System.out.println(benchmark.replace("a majority", cluster.leader(), true, 1).line());
 		}
 		FileSystemUtils.deleteRecursively(directory);
 	}
@@ -122,8 +122,8 @@ public final class MembersBenchmark {
 	 * latencies are measured from the start of the new nodes until all delayed appends
 	 * are answered.
 	 */
-	Replacement replace(String what, boolean leaderGoes, int followersGo) throws IOException, InterruptedException {
-		NodeProcess leader = this.cluster.leader();
+	Replacement replace(String what, NodeProcess leader, boolean leaderGoes, int followersGo)
+			throws IOException, InterruptedException {
 		List<NodeProcess> before = this.cluster.nodes();
 		List<NodeProcess> gone = new ArrayList<>(leaderGoes ? List.of(leader) : List.of());
 		before.stream().filter((node) -> node != leader).limit(followersGo).forEach(gone::add);

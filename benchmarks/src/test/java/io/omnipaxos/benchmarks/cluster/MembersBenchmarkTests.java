@@ -26,7 +26,7 @@ class MembersBenchmarkTests {
 			MembersBenchmark benchmark = new MembersBenchmark(SystemKind.OMNIPAXOS_FILE, cluster, this.directory, 100,
 					1);
 
-			Replacement replacement = benchmark.replace("the leader", true, 0);
+			Replacement replacement = benchmark.replace("the leader", leader, true, 0);
 
 			assertThat(cluster.nodes()).hasSize(3).doesNotContain(leader);
 			assertThat(replacement.latencies().getTotalCount()).isPositive();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.node.Appended;
@@ -55,9 +56,10 @@ public final class AnsweredAppends {
 	 * Appends until the storage fails, which may first use up the space of a prepared
 	 * segment. Then checks that the node reports the reason, and answers no more
 	 * requests.
+	 * @param reasons parts of the messages with which the storage may fail
 	 */
-	public void appendUntilTheStorageFails(LoneNode node, String reason) {
-		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> {
+	public void appendUntilTheStorageFails(LoneNode node, String... reasons) {
+		Throwable refusal = assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> {
 			for (int i = 0; i < MOST_APPENDS; i++) {
 				String text = next();
 				node.log().append(text).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
@@ -68,7 +70,9 @@ public final class AnsweredAppends {
 			// Depends on whether the write with the entry has failed, or one between two
 			// appends.
 			.isInstanceOfAny(OutcomeUnknownException.class, ReplicaStoppedException.class)
-			.withMessageContaining(reason);
+			.actual();
+		String reason = Stream.of(reasons).filter(refusal.getMessage()::contains).findFirst().orElse(reasons[0]);
+		assertThat(refusal).hasMessageContaining(reason);
 		assertThat(node.failure()).isInstanceOf(StorageException.class).hasMessageContaining(reason);
 		ReplicatedLog<String> log = node.log();
 		assertRefused(log.append("later"), reason);

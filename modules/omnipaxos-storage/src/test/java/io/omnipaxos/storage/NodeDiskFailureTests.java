@@ -78,7 +78,9 @@ class NodeDiskFailureTests {
 		try (LoneNode node = LoneNode.start(kind.open(place()))) {
 			this.appends.append(node, 10);
 			this.disk.makeReadOnly();
-			this.appends.appendUntilTheStorageFails(node, "Read-only file system");
+			// The node may still be recording the last decision, and that sync is
+			// aborted.
+			this.appends.appendUntilTheStorageFails(node, "Read-only file system", "Input/output error");
 		}
 		this.disk.repair();
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -47,14 +48,15 @@ class TooManyFilesTests {
 		try (StorageFactory factory = ShortSegments.open(data, "bank", new NodeId(1));
 				Storage log = factory.open("log")) {
 			long index = 0;
-			while (index < 20) {
+			// Segments double from 8 KiB on, whenever the next one is ready in time.
+			while (!Files.exists(data.resolve("log-1/segment-0000000005"))) {
 				write(log, index++);
 			}
 			Path next = data.resolve("log-1/segment.new");
 			while (!Files.exists(next)) {
 				write(log, index++);
 			}
-			Awaitility.await().until(() -> Files.size(next) == 128 * 1024);
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(next) == 128 * 1024);
 			Deque<FileInputStream> leaked = leak();
 			CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> close(leaked));
 			for (int more = 0; more < 5; more++) {

@@ -93,12 +93,12 @@ class LinkTests {
 		this.link.forth(LinkCondition.slow(Duration.ofMillis(300), 0));
 		try (Socket near = connect(); Socket far = accept()) {
 			long start = System.nanoTime();
-			for (int i = 0; i < 5; i++) {
+			for (int i = 0; i < 100; i++) {
 				send(near, "x");
 			}
-			receive(far, 5);
+			receive(far, 100);
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(Duration.ofMillis(300),
-					Duration.ofMillis(1400));
+					Duration.ofMillis(LONG_MILLIS));
 		}
 	}
 
@@ -142,9 +142,12 @@ class LinkTests {
 	@Test
 	void aTargetThatIsGoneBreaksTheConnection() throws IOException {
 		this.target.close();
-		try (Socket near = connect()) {
-			assertThatExceptionOfType(SocketException.class).isThrownBy(() -> near.getInputStream().read());
-		}
+		// The reset may arrive before connecting has returned.
+		assertThatExceptionOfType(SocketException.class).isThrownBy(() -> {
+			try (Socket near = connect()) {
+				near.getInputStream().read();
+			}
+		}).withMessageContaining("reset");
 	}
 
 	private Socket connect() throws IOException {

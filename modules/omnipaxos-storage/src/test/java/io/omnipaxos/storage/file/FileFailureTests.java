@@ -60,10 +60,13 @@ class FileFailureTests {
 		return ShortSegments.open(node(), "bank", new NodeId(1));
 	}
 
-	/** Writes a log with several segments and a snapshot. */
+	/**
+	 * Writes a log with a snapshot and at least three segments. It replaces up to four
+	 * others, depending on how soon each was ready.
+	 */
 	private List<Path> write() throws IOException {
 		try (StorageFactory factory = open(); Storage storage = factory.open(LOG)) {
-			while (this.length < 30 || files("segment").size() < SEGMENTS) {
+			while (this.length < 30 || files("segment-").size() < SEGMENTS) {
 				storage
 					.write(List.of(new Append(this.length, List.of(command(this.length, bytes(10_000, this.length))))));
 				this.length++;

@@ -18,4 +18,11 @@ final class H2 {
 		return database;
 	}
 
+	/** Same as above, for writers that wait for each other longer than two seconds. */
+	static JdbcDataSource newPatientDatabase() {
+		JdbcDataSource database = newDatabase();
+		database.setUrl(database.getUrl() + ";LOCK_TIMEOUT=120000");
+		return database;
+	}
+
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * A copy of the file between two commits is the same as the file of a process that was
@@ -144,8 +145,9 @@ class H2RecoveryTests {
 			H2Recovery.findLastCommits(dataSource);
 
 			assertThat(connection.isValid(1)).isTrue();
-			assertThat(Files.readString(Path.of("/proc/locks")))
-				.contains(":" + Files.getAttribute(file("open"), "unix:ino") + " ");
+			// A reader of the list may skip a line when another lock is released.
+			await().untilAsserted(() -> assertThat(Files.readString(Path.of("/proc/locks")))
+				.contains(":" + Files.getAttribute(file("open"), "unix:ino") + " "));
 		}
 	}
 

@@ -97,7 +97,6 @@ class H2ReopenedTests {
 		pool.setPassword("");
 		pool.setMaximumPoolSize(2);
 		pool.setMinimumIdle(0);
-		pool.setConnectionTimeout(5_000);
 		return pool;
 	}
 

@@ -27,8 +27,7 @@ class H2SharedStorageTests {
 	/** Otherwise, a busy instance would keep a slower one from writing. */
 	@Test
 	void anAppendThatWaitsForAnotherGetsTheNextPosition() throws SQLException {
-		JdbcDataSource dataSource = H2.newDatabase();
-		dataSource.setUrl(dataSource.getUrl() + ";LOCK_TIMEOUT=120000");
+		JdbcDataSource dataSource = H2.newPatientDatabase();
 		try (JdbcSharedStorage storage = new JdbcSharedStorage(dataSource, "shop");
 				Connection other = dataSource.getConnection()) {
 			storage.createTables();

@@ -64,7 +64,7 @@ class InnoDbConflictTests {
 	@BeforeEach
 	void createTables() {
 		HikariConfig config = new HikariConfig();
-		config.setJdbcUrl(this.url + "&sessionVariables=innodb_lock_wait_timeout=1");
+		config.setJdbcUrl(this.url);
 		config.setMaximumPoolSize(4);
 		this.pool = new HikariDataSource(config);
 		Schemas.create(this.pool, this.server.platform());

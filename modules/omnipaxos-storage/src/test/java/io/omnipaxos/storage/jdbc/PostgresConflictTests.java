@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 
 import javax.sql.DataSource;
 
@@ -45,17 +46,19 @@ class PostgresConflictTests {
 
 	private JdbcConnectionPool pool;
 
+	private FaultyDataSource writer;
+
 	private StorageFactory factory;
 
 	private Storage storage;
 
 	@BeforeEach
 	void open() {
-		// Longer than the other transaction needs to cause the deadlock.
-		this.database.setOptions("-c deadlock_timeout=3s");
+		this.database.setOptions("-c deadlock_timeout=100ms");
 		this.pool = JdbcConnectionPool.create(this.database);
 		Schemas.create(this.pool, "postgresql");
-		this.factory = new JdbcStorageFactory(this.pool, "bank", new NodeId(1));
+		this.writer = new FaultyDataSource(this.pool);
+		this.factory = new JdbcStorageFactory(this.writer.dataSource(), "bank", new NodeId(1));
 		this.storage = this.factory.open("accounts");
 		this.storage.write(List.of(new Append(0, commands(0, 5))));
 	}
@@ -69,7 +72,8 @@ class PostgresConflictTests {
 
 	/**
 	 * The other transaction has the row that the write needs, and needs one that the
-	 * write has.
+	 * write has. The write is the last to wait, as a session looks for a deadlock only
+	 * once.
 	 */
 	@Test
 	void aWriteThatIsTheVictimOfADeadlockIsMadeOnce() throws SQLException {
@@ -77,15 +81,17 @@ class PostgresConflictTests {
 			connection.setAutoCommit(false);
 			other.execute("set local deadlock_timeout = '10min'");
 			other.execute("select * from omnipaxos_log for update");
-			CompletableFuture<Void> write = CompletableFuture
-				.runAsync(() -> this.storage.write(List.of(new Append(3, commands(103, 110)))));
-			await().atMost(PATIENCE).until(() -> sessionsThatWait("Lock") == 1);
+			FutureTask<Boolean> locking = new FutureTask<>(
+					() -> other.execute("lock table omnipaxos_entries in access exclusive mode; commit"));
+			this.writer.before("executeBatch", 1, (writing) -> {
+				new Thread(locking).start();
+				await().atMost(PATIENCE).until(() -> sessionsThatWait("Lock") == 1);
+			});
 
-			other.execute("lock table omnipaxos_entries in access exclusive mode");
+			assertThat(CompletableFuture.runAsync(() -> this.storage.write(List.of(new Append(3, commands(103, 110))))))
+				.succeedsWithin(PATIENCE);
 
-			assertThat(write).isNotDone();
-			connection.commit();
-			assertThat(write).succeedsWithin(PATIENCE);
+			assertThat(locking).succeedsWithin(PATIENCE);
 		}
 		goesOn();
 	}

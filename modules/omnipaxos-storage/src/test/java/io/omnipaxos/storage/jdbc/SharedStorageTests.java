@@ -341,7 +341,7 @@ class SharedStorageTests {
 		Supplier<SharedStorage> newDatabase() {
 			return switch (this) {
 				case MEMORY -> new MemoryDatabase()::connect;
-				case H2_IN_MEMORY -> withTables(H2.newDatabase());
+				case H2_IN_MEMORY -> withTables(H2.newPatientDatabase());
 				case POSTGRESQL -> withTables(postgres());
 				case MARIADB -> withTables(InnoDb.MARIADB.dataSource(InnoDb.MARIADB.newDatabase()));
 				case MYSQL -> withTables(InnoDb.MYSQL.dataSource(InnoDb.MYSQL.newDatabase()));

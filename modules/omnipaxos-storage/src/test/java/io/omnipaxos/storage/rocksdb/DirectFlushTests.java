@@ -55,7 +55,8 @@ class DirectFlushTests {
 			assertThat(isDirect(mountPoint)).isFalse();
 		}
 		finally {
-			run("umount", mountPoint.toString());
+			// A process that another test is starting may still have its files.
+			run("umount", "-l", mountPoint.toString());
 		}
 	}
 

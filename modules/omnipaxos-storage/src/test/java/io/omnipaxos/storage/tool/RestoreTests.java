@@ -278,13 +278,12 @@ class RestoreTests {
 		ReplicatedLog<String> orders = this.original.node(1).log(ORDERS);
 		CompletableFuture<Void> snapshot;
 		try (RunningLogs logs = new RunningLogs(this.original.node(1))) {
+			// The log learns of the backup at a tick.
+			this.original.awaitTick();
 			// A request without an index covers what may be compacted now.
-			await().atMost(PATIENCE).until(() -> {
-				this.original.append(1, ORDERS, "c");
-				orders.snapshot(true).join();
-				return orders.indexes().compacted() < orders.indexes().decided();
-			});
+			assertThat(orders.snapshot(true)).succeedsWithin(PATIENCE);
 			LogIndexes kept = orders.indexes();
+			assertThat(kept.compacted()).isLessThan(kept.decided());
 			snapshot = orders.snapshot(kept.decided(), true);
 			this.original.append(1, ORDERS, "d");
 

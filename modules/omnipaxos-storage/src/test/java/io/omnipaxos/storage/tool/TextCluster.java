@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Nodes of the cluster {@code shop} in files, with three logs of texts. */
 final class TextCluster implements AutoCloseable {
@@ -48,6 +50,8 @@ final class TextCluster implements AutoCloseable {
 	private final Map<Long, OmniPaxosNode> nodes = new HashMap<>();
 
 	private final List<StorageFactory> storages = new ArrayList<>();
+
+	private final ScheduledThreadPoolExecutor ticks = new ScheduledThreadPoolExecutor(1);
 
 	private final Path directory;
 
@@ -89,6 +93,7 @@ final class TextCluster implements AutoCloseable {
 				.clusterName("shop")
 				.storage(storage)
 				.transport(this.transports.apply(this.network.transport()))
+				.scheduler(this.ticks)
 				.tickInterval(Duration.ofMillis(5))
 				.log(ORDERS)
 				.log(PRICES)
@@ -102,6 +107,12 @@ final class TextCluster implements AutoCloseable {
 
 	OmniPaxosNode node(long id) {
 		return this.nodes.get(id);
+	}
+
+	/** Waits for a tick of the only node that begins after this call. */
+	void awaitTick() {
+		long before = this.ticks.getCompletedTaskCount();
+		await().until(() -> this.ticks.getCompletedTaskCount() >= before + 2);
 	}
 
 	void append(long node, EntryType<String> log, String... texts) {
@@ -146,6 +157,7 @@ final class TextCluster implements AutoCloseable {
 	@Override
 	public void close() {
 		stop();
+		this.ticks.shutdown();
 	}
 
 	private static final class Concatenation implements Snapshotter<String, String> {

@@ -6,6 +6,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import org.junit.jupiter.api.Assumptions;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Assumptions;
 public final class SmallDisk implements AutoCloseable {
 
 	private static final int PIECE = 1 << 16;
+
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
 	private final Path image;
 
@@ -102,9 +105,28 @@ public final class SmallDisk implements AutoCloseable {
 
 	/** Makes the file system writable again. No file on it may be open. */
 	public void repair() throws IOException {
-		run("umount", this.mountPoint.toString());
+		unmount();
 		run("sh", "-c", "e2fsck -fy \"$0\" || [ $? = 1 ]", this.image.toString());
 		mount();
+	}
+
+	/**
+	 * Waits for processes that other tests are starting: for a moment, they have all
+	 * files that were open in this one.
+	 */
+	private void unmount() throws IOException {
+		long begun = System.nanoTime();
+		while (true) {
+			try {
+				run("umount", this.mountPoint.toString());
+				return;
+			}
+			catch (IOException ex) {
+				if (Thread.currentThread().isInterrupted() || System.nanoTime() - begun > PATIENCE.toNanos()) {
+					throw ex;
+				}
+			}
+		}
 	}
 
 	/** Unmounts the disk, even if it is in use. */
