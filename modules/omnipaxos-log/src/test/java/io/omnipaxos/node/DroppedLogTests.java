@@ -21,11 +21,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.omnipaxos.node.LossyTransport.losing;
 import static io.omnipaxos.node.TestCluster.TEXTS;
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 /** A release drops a log, the voters change, and a later release has the log again. */
 @Timeout(60)
@@ -45,7 +46,7 @@ class DroppedLogTests {
 	/** Stands for the questions and answers of the nodes, which belong to no log. */
 	private static final String QUESTIONS = "";
 
-	private final TestCluster cluster = TestCluster.of(3);
+	private final TestCluster cluster = TestCluster.of(3).decorating(losing(this::isLost));
 
 	private volatile Predicate<String> lost = (log) -> false;
 
@@ -434,20 +435,7 @@ class DroppedLogTests {
 			release.forEach(builder::log);
 			return more.apply(builder.voters(3, this.replaceAfter));
 		});
-		this.cluster.decorating(this::losing);
 		LongStream.of(pids).forEach((pid) -> this.cluster.start(new NodeId(pid), this.found));
-	}
-
-	private Transport losing(Transport transport) {
-		return new TransportDecorator(transport) {
-
-			@Override
-			public void send(String log, List<Envelope> messages) {
-				messages.forEach(DroppedLogTests.this::count);
-				super.send(log, messages.stream().filter((message) -> !isLost(log, message)).toList());
-			}
-
-		};
 	}
 
 	private void count(Envelope envelope) {
@@ -458,6 +446,7 @@ class DroppedLogTests {
 	}
 
 	private boolean isLost(String log, Envelope envelope) {
+		count(envelope);
 		boolean ofNode = envelope.message() instanceof Question || envelope.message() instanceof Answer;
 		return envelope.to().value() == SLOW && this.lost.test(ofNode ? QUESTIONS : log);
 	}

@@ -1,10 +1,8 @@
 package io.omnipaxos.node;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.LongStream;
 
-import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.NodeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.omnipaxos.node.LossyTransport.losing;
 import static io.omnipaxos.node.TestCluster.TEXTS;
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +65,8 @@ class LoneNodeTests {
 	}
 
 	private void loseMajorityWithout(NodeId behind) {
-		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5))).decorating(this::losing);
+		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5)))
+			.decorating(losing((log, message) -> message.to().equals(this.deaf)));
 		LongStream.rangeClosed(1, 5).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
 		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
 		this.deaf = behind;
@@ -81,18 +81,6 @@ class LoneNodeTests {
 			var connectivity = node(pid).log(TEXTS).status().connectivity();
 			return !connectivity.leader() && !connectivity.prepareQuorum() && !node(pid).canContinueAlone();
 		});
-	}
-
-	private Transport losing(Transport transport) {
-		return new TransportDecorator(transport) {
-
-			@Override
-			public void send(String log, List<Envelope> messages) {
-				NodeId deaf = LoneNodeTests.this.deaf;
-				super.send(log, messages.stream().filter((message) -> !message.to().equals(deaf)).toList());
-			}
-
-		};
 	}
 
 	private OmniPaxosNode node(NodeId pid) {

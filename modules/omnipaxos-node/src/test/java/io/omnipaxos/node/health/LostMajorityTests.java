@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -15,8 +14,6 @@ import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.TransportDecorator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,9 +35,6 @@ class LostMajorityTests {
 
 	private final List<OmniPaxosNode> nodes = LongStream.of(1, 2, 3, 4).mapToObj(this::node).toList();
 
-	/** The node that gets no messages. */
-	private volatile NodeId deaf = NodeId.NONE;
-
 	@AfterEach
 	void stop() {
 		this.nodes.forEach((node) -> node.stop(Duration.ZERO));
@@ -52,10 +46,10 @@ class LostMajorityTests {
 		OmniPaxosNode ahead = this.nodes.get(3);
 		start();
 		this.nodes.forEach((node) -> assertThat(node.log(WORDS).append("first")).succeedsWithin(PATIENCE));
-		this.deaf = behind.config().server().pid();
+		this.network.isolate(behind.config().server().pid());
 		assertThat(ahead.log(WORDS).append("last")).succeedsWithin(PATIENCE);
 		this.nodes.subList(0, 2).forEach((node) -> node.stop(Duration.ZERO));
-		this.deaf = NodeId.NONE;
+		this.network.healAll();
 
 		assertThat(awaitAdvice(behind, "node 4")).contains("Don't restart this node").doesNotContain("POST");
 		assertThat(awaitAdvice(ahead, "{\"alone\": true}")).contains("Don't restart this node");
@@ -83,22 +77,10 @@ class LostMajorityTests {
 		return OmniPaxosNode.builder(new OmniPaxosConfig(FOUNDERS, server))
 			.voters(3, Duration.ofHours(1))
 			.storage(new MemoryStorageFactory("data-" + pid, 0))
-			.transport(losing(this.network.transport()))
+			.transport(this.network.transport())
 			.tickInterval(Duration.ofMillis(5))
 			.log(WORDS)
 			.build();
-	}
-
-	private Transport losing(Transport transport) {
-		return new TransportDecorator(transport) {
-
-			@Override
-			public void send(String log, List<Envelope> messages) {
-				NodeId deaf = LostMajorityTests.this.deaf;
-				super.send(log, messages.stream().filter((message) -> !message.to().equals(deaf)).toList());
-			}
-
-		};
 	}
 
 }
