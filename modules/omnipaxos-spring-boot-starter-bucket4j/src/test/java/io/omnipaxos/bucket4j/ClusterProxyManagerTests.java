@@ -50,6 +50,8 @@ class ClusterProxyManagerTests {
 
 	@Test
 	void hotKeyGrantsExactlyItsLimitInFewCommands() {
+		// A call that finds no bucket is repeated, on a thread of its own.
+		Limits.bucket(this.cluster.context(1), "a", 600).getAvailableTokens();
 		long before = decided();
 		// The calls wait together, however slowly they are made.
 		this.cluster.running().forEach(this.cluster::isolate);

@@ -31,11 +31,20 @@ class KvClient {
 
 	private final URI base;
 
+	private final Duration timeout;
+
+	/** For an application in this JVM, which only a busy machine keeps from answering. */
 	KvClient(int port) {
-		this("127.0.0.1", port);
+		this("127.0.0.1", port, Duration.ofMinutes(1));
 	}
 
+	/** For a process, which may be suspended. */
 	KvClient(String host, int port) {
+		this(host, port, REQUEST_TIMEOUT);
+	}
+
+	private KvClient(String host, int port, Duration timeout) {
+		this.timeout = timeout;
 		this.base = URI.create("http://%s:%d/".formatted(host, port));
 	}
 
@@ -70,7 +79,7 @@ class KvClient {
 
 	/** Reserves a quantity of a product, once for each key. */
 	Answer reserve(String sku, String body, @Nullable String idempotencyKey) throws IOException {
-		return reserve(sku, body, idempotencyKey, REQUEST_TIMEOUT);
+		return reserve(sku, body, idempotencyKey, this.timeout);
 	}
 
 	Answer reserve(String sku, String body, @Nullable String idempotencyKey, Duration timeout) throws IOException {
@@ -83,7 +92,7 @@ class KvClient {
 	}
 
 	Answer sell(String sku, String body) throws IOException {
-		return sell(sku, body, null, REQUEST_TIMEOUT);
+		return sell(sku, body, null, this.timeout);
 	}
 
 	private Answer order(String path, String body, @Nullable String idempotencyKey, Duration timeout)
@@ -96,7 +105,7 @@ class KvClient {
 	}
 
 	Answer post(String path) throws IOException {
-		return post(path, REQUEST_TIMEOUT);
+		return post(path, this.timeout);
 	}
 
 	Answer post(String path, Duration timeout) throws IOException {
@@ -173,7 +182,7 @@ class KvClient {
 	}
 
 	private Answer send(String method, String path, byte @Nullable [] body) throws IOException {
-		return send(request(method, path, body).timeout(REQUEST_TIMEOUT).build());
+		return send(request(method, path, body).timeout(this.timeout).build());
 	}
 
 	private HttpRequest.Builder request(String method, String path, byte @Nullable [] body) {

@@ -86,10 +86,10 @@ class ConsoleIT {
 		cluster.links().heal();
 		awaitVerdict("leads, and all 3 nodes are up to date");
 
-		click("[data-do=lead][data-pid='%d']".formatted(gone));
+		openDialog("[data-do=lead][data-pid='%d']".formatted(gone));
 		click("dialog button[value=yes]");
 		awaitVerdict("Node %d leads, and all 3 nodes are up to date".formatted(gone));
-		click("[data-do=snapshot]");
+		openDialog("[data-do=snapshot]");
 		click("dialog button[value=yes]");
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text("#news")).contains("are in a snapshot"));
 	}
@@ -97,7 +97,7 @@ class ConsoleIT {
 	@Test
 	@Tag("full")
 	void anOperatorAnswersAnOrderThatWaits(SampleCluster cluster) throws IOException {
-		cluster.node(1).client().stock("book", "2");
+		cluster.node(1).client().stock("book", "2").ok();
 		browser.manage().window().setSize(new Dimension(1200, 900));
 		browser.get("http://127.0.0.1:%d/#omnipaxos.work".formatted(cluster.node(1).port()));
 		awaitVerdict("leads");
@@ -105,7 +105,7 @@ class ConsoleIT {
 				"fetch('/orders/shop-17', { method: 'PUT', body: JSON.stringify({ sku: 'book', quantity: 1 }) })");
 
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works tbody")).contains("shop-17", "payment"));
-		click(".works [data-do=answer]");
+		openDialog(".works [data-do=answer]");
 		browser.findElement(By.cssSelector("dialog [name=value]")).sendKeys("receipt 5");
 		click("dialog button[value=yes]");
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text("#news")).contains("The workflow has the answer"));
@@ -115,7 +115,7 @@ class ConsoleIT {
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works")).contains("shop-17", "done"));
 		click(".works [data-steps]");
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works")).contains("reserve", "payment", "send"));
-		click(".works [data-do=retry-all]");
+		openDialog(".works [data-do=retry-all]");
 		click("dialog button[value=yes]");
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text("#news")).contains("Workflows that continue: 0"));
 	}
@@ -124,7 +124,7 @@ class ConsoleIT {
 	@Tag("full")
 	void keysOfUsersStayTextAndAPhoneIsWideEnough(SampleCluster cluster) throws IOException {
 		String key = UriUtils.encode("<img src=x onerror=document.title='broken'>", StandardCharsets.UTF_8);
-		cluster.node(1).client().put(key, 7);
+		cluster.node(1).client().put(key, 7).ok();
 		browser.manage().window().setSize(new Dimension(500, 900));
 		browser.get("http://127.0.0.1:%d/".formatted(cluster.node(1).port()));
 		awaitVerdict("leads");
@@ -163,7 +163,7 @@ class ConsoleIT {
 	}
 
 	private static void askFor(String operation, int pid) {
-		click("[data-do=%s]".formatted(operation));
+		openDialog("[data-do=%s]".formatted(operation));
 		browser.findElement(By.cssSelector("dialog [name=node]")).sendKeys(Integer.toString(pid));
 		click("dialog button[value=yes]");
 	}
@@ -176,6 +176,16 @@ class ConsoleIT {
 	private static String text(String selector) {
 		return String.valueOf(((JavascriptExecutor) browser)
 			.executeScript("return document.querySelector(arguments[0])?.textContent ?? ''", selector));
+	}
+
+	/** A click misses its button if the page moves it meanwhile. */
+	private static void openDialog(String button) {
+		await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+			if (text("dialog[open]").isEmpty()) {
+				browser.findElement(By.cssSelector(button)).click();
+			}
+			return !text("dialog[open]").isEmpty();
+		});
 	}
 
 	private static void click(String selector) {

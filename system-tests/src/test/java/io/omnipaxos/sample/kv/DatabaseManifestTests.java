@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Probe;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
@@ -50,15 +51,20 @@ class DatabaseManifestTests {
 				ConfigurableApplicationContext container = run(compose(), url)) {
 			for (V1Probe probe : List.of(manifest.getLivenessProbe(), manifest.getReadinessProbe())) {
 				String path = probe.getHttpGet().getPath().substring(1);
-				await().atMost(PATIENCE).until(() -> client(pod).get(path).status() == 200);
+				patiently().until(() -> client(pod).get(path).status() == 200);
 			}
-			await().atMost(PATIENCE).until(() -> client(container).get("actuator/health").status() == 200);
+			patiently().until(() -> client(container).get("actuator/health").status() == 200);
 			client(pod).put("a", 7).ok();
 
 			assertThat(client(container).get("kv/a").body().get("value").intValue()).isEqualTo(7);
-			await().atMost(PATIENCE).untilAsserted(() -> showsTwoInstances(client(pod)));
+			patiently().untilAsserted(() -> showsTwoInstances(client(pod)));
 			assertThat(client(pod).operate(Map.of("alone", true)).body().toString()).contains("have no votes");
 		}
+	}
+
+	/** Other tests run in this JVM, and their threads may throw. */
+	private static ConditionFactory patiently() {
+		return await().dontCatchUncaughtExceptions().atMost(PATIENCE);
 	}
 
 	private static void showsTwoInstances(KvClient oldest) throws IOException {
@@ -108,7 +114,7 @@ class DatabaseManifestTests {
 		environment.putAll(Map.of("SPRING_DATASOURCE_URL", url, "SPRING_DATASOURCE_USERNAME", "postgres",
 				"SPRING_DATASOURCE_PASSWORD", ""));
 		SpringApplicationBuilder application = new SpringApplicationBuilder(KeyValueApplication.class)
-			.properties("spring.config.name=none", "server.address=127.0.0.1", "server.port=0",
+			.properties("spring.config.name=none", "server.address=127.0.0.1", "server.port=0", "kv.timeout=60s",
 					"management.endpoints.web.exposure.include=*", "management.endpoint.health.show-details=always",
 					"management.endpoint.omnipaxos.access=unrestricted", "omnipaxos.console.enabled=true")
 			.initializers((context) -> context.getEnvironment()

@@ -61,7 +61,10 @@ class ManifestTests {
 			for (V1Probe probe : List.of(this.manifests.container().getStartupProbe(),
 					this.manifests.container().getLivenessProbe(), this.manifests.container().getReadinessProbe())) {
 				String path = probe.getHttpGet().getPath().substring(1);
-				Awaitility.await().untilAsserted(() -> assertThat(client.get(path).status()).as(path).isEqualTo(200));
+				// Other tests run in this JVM, and their threads may throw.
+				Awaitility.await()
+					.dontCatchUncaughtExceptions()
+					.untilAsserted(() -> assertThat(client.get(path).status()).as(path).isEqualTo(200));
 			}
 
 			KvClient operator = new KvClient(port(pod, "local.management.port"));

@@ -75,11 +75,12 @@ class SampleCluster implements AutoCloseable {
 	/**
 	 * Creates a cluster of three on machines with Persian as their language, with links
 	 * that can be disturbed, and waits until every node is healthy.
+	 * @param settings further arguments of every node
 	 */
-	static SampleCluster cuttable(String name) {
+	static SampleCluster cuttable(String name, String... settings) {
 		List<Integer> ports = FreePorts.take(3);
 		List<String> program = Stream.concat(IN_PERSIAN.stream(), UnpackedSample.program().stream()).toList();
-		return linked(name, ports, new ProxyLinks(ports), program);
+		return linked(name, ports, new ProxyLinks(ports), program, settings);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * The first commands of a new user, from the first line to the last, with the sample of
@@ -40,6 +42,12 @@ class GettingStartedIT {
 	private static final Map<String, String> ABSENT_PROXY = Map.of("http_proxy", "http://127.0.0.1:1", "no_proxy", "",
 			"NO_PROXY", "", "COLUMNS", "80");
 
+	/** Each command is typed once, so it has to outlast a stall of a node. */
+	private static final Map<String, String> PATIENT = Map.of("KV_TIMEOUT", "60s",
+			"OMNIPAXOS_REQUESTS_REFUSEWITHOUTQUORUM", "false");
+
+	private static final Pattern KILLS = Pattern.compile("^kill .*node-(\\d)\\.pid");
+
 	private static final Path SAMPLE = Path.of(System.getProperty("sample.jar", ""));
 
 	/** The commands that {@code run-cluster} prints, without running it. */
@@ -55,8 +63,7 @@ class GettingStartedIT {
 		Path jar = unpackedSample();
 		List<Command> page = Manual.typed(Reader.NEWCOMER, "docs/getting-started.md");
 		int build = page.indexOf(page.stream().filter((command) -> command.text().contains(".jar")).findFirst().get());
-		try (Terminal behindProxy = new Terminal(this.directory, ABSENT_PROXY);
-				Terminal terminal = new Terminal(this.directory, NO_PROXY)) {
+		try (Terminal behindProxy = terminal(ABSENT_PROXY); Terminal terminal = terminal(NO_PROXY)) {
 			assertThat(page.get(0).text()).isEqualTo("./run-cluster");
 			List<String> told = TOLD.matcher(behindProxy.type("./run-cluster"))
 				.results()
@@ -76,9 +83,20 @@ class GettingStartedIT {
 		assertThat(IntStream.rangeClosed(8081, 8084)).as("nodes have ended").allMatch(GettingStartedIT::isFree);
 	}
 
+	private Terminal terminal(Map<String, String> proxy) {
+		Map<String, String> environment = new HashMap<>(proxy);
+		environment.putAll(PATIENT);
+		return new Terminal(this.directory, environment);
+	}
+
 	private static void type(Terminal terminal, List<Command> commands) {
 		for (Command command : commands) {
 			assertThat(terminal.type(command.text())).as(command.text()).contains(command.output());
+			// A signal only begins the end of a node, and a reader types more slowly.
+			Matcher killed = KILLS.matcher(command.text());
+			if (killed.find()) {
+				await().until(() -> isFree(8080 + Integer.parseInt(killed.group(1))));
+			}
 		}
 	}
 
