@@ -19,7 +19,7 @@ class ClockTests {
 			cluster.pass(Duration.ofDays(1));
 			DurableWork work = cluster.work(0);
 			answer(work.start("nap", Waits::twice, "x"));
-			Awaitility.await().until(() -> answer(work.status("nap")).orElseThrow().state() == State.WAITING);
+			Awaitility.await().until(() -> answer(work.status("nap")).orElseThrow().state() != State.RUNNING);
 			cluster.pass(Duration.ofDays(-1));
 			cluster.resetTime();
 			assertThat(answer(work.result("nap", String.class))).isEqualTo("x");

@@ -63,7 +63,7 @@ class DurableWorkTests {
 		awaitStep("again", "try");
 		assertThat(answer(cluster.work(1).status("again")).orElseThrow().reason())
 			.isEqualTo("attempt 1 failed: java.lang.IllegalStateException: not yet");
-		cluster.pass(Duration.ofSeconds(1));
+		cluster.pass(Trials.PAUSE.multipliedBy(2));
 		assertThat(answer(cluster.work(1).result("again", Integer.class))).isEqualTo(2);
 		assertThat(trials.keys).hasSize(2).containsOnly(trials.keys.get(0));
 	}
@@ -86,7 +86,8 @@ class DurableWorkTests {
 		DefaultDurableWork work = (DefaultDurableWork) cluster.work(0);
 		answer(work.start("impatient", Trials::ask, "x"));
 		work.result("impatient", int.class).cancel(false);
-		assertThat(work.results().isIdle()).isTrue();
+		// Results of earlier tests are removed on other threads.
+		Awaitility.await().until(work.results()::isIdle);
 	}
 
 	@Test
@@ -124,7 +125,7 @@ class DurableWorkTests {
 			.isThrownBy(() -> answer(work.result("back", String.class)));
 		answer(work.cancel("back"));
 		awaitStep("back", "back");
-		cluster.pass(Duration.ofMinutes(1));
+		cluster.pass(Trials.PAUSE.multipliedBy(2));
 		Awaitility.await().until(() -> answer(work.status("back")).orElseThrow().state() == State.CANCELLED);
 		assertThat(trials.backs).hasValue(3);
 	}

@@ -28,7 +28,7 @@ class HandOverTests {
 
 	@Test
 	void anotherNodeContinuesAfterTheLease() {
-		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
+		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), WorkCluster.SHORT_LEASE)) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
 			Awaitility.await().until(() -> !this.keys.isEmpty());
 			Slow first = this.beans.stream().filter((bean) -> bean.entered).findFirst().orElseThrow();
@@ -49,7 +49,7 @@ class HandOverTests {
 
 	@Test
 	void anotherNodeContinuesBeforeTheLeaseIfAProcessHasEnded() {
-		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), Duration.ofHours(1))) {
+		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
 			Awaitility.await().until(() -> !this.keys.isEmpty());
 			cluster.kill(this.beans.stream().filter((bean) -> bean.entered).findFirst().orElseThrow().node);
@@ -59,7 +59,7 @@ class HandOverTests {
 
 	@Test
 	void aNodeThatWasRestartedDoesNotWaitForTheLeaseOfItsPreviousProcess() {
-		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), Duration.ofHours(1))) {
+		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
 			Awaitility.await().until(() -> !this.keys.isEmpty());
 			IntStream.range(0, 3).forEach(cluster::kill);
@@ -73,7 +73,6 @@ class HandOverTests {
 	void aNodeThatWasTakenForEndedTakesPartAgain() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			this.beans.forEach((bean) -> bean.answer.countDown());
-			WorkCluster.patiently().until(() -> cluster.workers() == 3);
 			cluster.removeWorkers();
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
 			cluster.await("slow", State.DONE);
@@ -174,7 +173,7 @@ class HandOverTests {
 				answer(cluster.stop(node));
 				cluster.takeBack(node);
 			}
-			assertThat(cluster.stop(0)).succeedsWithin(Duration.ofSeconds(10));
+			assertThat(cluster.stop(0)).succeedsWithin(Duration.ofSeconds(20));
 		}
 	}
 
@@ -184,7 +183,7 @@ class HandOverTests {
 	 */
 	@Test
 	void aNodeStopsWhileItWaitsForAMajorityToTakePart() {
-		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
+		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), WorkCluster.SHORT_LEASE)) {
 			for (int node = 0; node < this.beans.size(); node++) {
 				answer(cluster.stop(node));
 			}
@@ -194,7 +193,7 @@ class HandOverTests {
 			cluster.startAgain(0);
 			// By then it has a lock, and renews it.
 			Awaitility.await().until(() -> cluster.changesOfLocks() > before + 2);
-			assertThat(cluster.stop(0)).succeedsWithin(Duration.ofSeconds(10));
+			assertThat(cluster.stop(0)).succeedsWithin(Duration.ofSeconds(20));
 		}
 	}
 

@@ -36,7 +36,7 @@ class HistoryTests {
 	@Test
 	void eachWorkEndsAndEachResultCountsOnce() {
 		System.out.println("-Domnipaxos.works.seed=" + SEED);
-		try (WorkCluster cluster = new WorkCluster((node) -> release(node, false))) {
+		try (WorkCluster cluster = new WorkCluster((node) -> release(node, false), WorkCluster.SHORT_LEASE)) {
 			AtomicBoolean over = new AtomicBoolean();
 			List<String> started = new ArrayList<>();
 			Thread client = new Thread(() -> {

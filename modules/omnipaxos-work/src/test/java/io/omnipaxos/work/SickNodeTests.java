@@ -32,7 +32,6 @@ class SickNodeTests {
 	@Test
 	void aStepThatHasFailedIsTriedOnAnotherNode() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
-			awaitWorkers(cluster, 3);
 			answer(cluster.work(0).start("order", Bank::payWhereItIsNotTheFirst, "book"));
 			assertThat(answer(cluster.work(0).result("order", Integer.class))).isNotEqualTo(this.sick.get());
 			assertThat(this.failures).hasValue(1);
@@ -42,7 +41,6 @@ class SickNodeTests {
 	@Test
 	void worksThatComeOneAfterTheOtherRunOnAllNodes() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
-			awaitWorkers(cluster, 3);
 			Set<Integer> nodes = ConcurrentHashMap.newKeySet();
 			Awaitility.await().until(() -> {
 				String id = "order-" + nodes.size() + System.nanoTime();
@@ -56,7 +54,6 @@ class SickNodeTests {
 	@Test
 	void aNodeWhoseStateDiffersRunsNoWorksButKnowsTheirResults() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
-			awaitWorkers(cluster, 3);
 			answer(cluster.stock(0).submit(Stock.Count.begin()));
 			awaitWorkers(cluster, 2);
 			int different = IntStream.range(0, 3)
@@ -78,7 +75,6 @@ class SickNodeTests {
 	@Test
 	void aStepThatFailsWhileItsNodeStopsHasAnotherAttempt() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
-			awaitWorkers(cluster, 3);
 			answer(cluster.work(0).start("order", Bank::payUntilTheEnd, "book"));
 			Awaitility.await().until(() -> this.sick.get() != NOBODY);
 			CompletableFuture<Void> stopped = cluster.stop(this.sick.get());

@@ -94,7 +94,7 @@ class StepOptionsTests {
 		try (WorkCluster own = new WorkCluster((node) -> (node == 0) ? List.of(alone) : List.of())) {
 			answer(own.work(0).start("deaf", Shop::deaf, "x"));
 			assertThat(own.await("deaf", State.FAILED).reason()).contains("is still running on this node");
-			assertThat(alone.deaf).hasValue(1);
+			patiently().untilAsserted(() -> assertThat(alone.deaf).hasValue(1));
 			alone.socket.release();
 		}
 	}

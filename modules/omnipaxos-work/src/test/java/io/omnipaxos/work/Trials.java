@@ -13,6 +13,9 @@ import io.omnipaxos.work.DurableWorkTests.FormerTrials;
 /** Methods that do not simply succeed. */
 class Trials extends FormerTrials {
 
+	/** It only ends when a test lets it pass. */
+	static final Duration PAUSE = Duration.ofHours(1);
+
 	final List<String> keys = Collections.synchronizedList(new ArrayList<>());
 
 	final List<String> undone = Collections.synchronizedList(new ArrayList<>());
@@ -36,7 +39,7 @@ class Trials extends FormerTrials {
 	@Override
 	@Durable
 	int twice(String argument, Steps steps) {
-		return steps.run("try", int.class, (key) -> {
+		return steps.pauses(PAUSE, PAUSE).run("try", int.class, (key) -> {
 			this.keys.add(key);
 			if (this.keys.size() < 2) {
 				throw new IllegalStateException("not yet");
@@ -104,7 +107,7 @@ class Trials extends FormerTrials {
 	@Durable
 	void giveBack(String argument, Steps steps) {
 		StepAction back = (key) -> check(this.backs.incrementAndGet() < 3);
-		steps.onCancel("back", back);
+		steps.pauses(PAUSE, PAUSE).onCancel("back", back);
 		steps.attempts(1).run("back", back);
 	}
 

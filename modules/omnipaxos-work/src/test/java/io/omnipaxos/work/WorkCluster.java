@@ -36,11 +36,14 @@ import io.omnipaxos.work.WorkStatus.State;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
-/** Three nodes in this process, with a short lease and a time that can be moved. */
+/** Three nodes in this process, with a time that can be moved. */
 final class WorkCluster implements AutoCloseable {
 
-	/** A busy machine may pause for a second. */
-	private static final Duration LEASE = Duration.ofSeconds(2);
+	/** For tests that wait for its end. A busy machine may pause for a second. */
+	static final Duration SHORT_LEASE = Duration.ofSeconds(2);
+
+	/** Steps would be repeated if a lease ended in a pause. */
+	private static final Duration LEASE = Duration.ofHours(1);
 
 	private static final int NODES = 3;
 
@@ -79,6 +82,8 @@ final class WorkCluster implements AutoCloseable {
 			this.ahead.set(i, Duration.ZERO);
 			start(i, beans.apply(i));
 		}
+		// Until then, works are stuck, or all go to the first node.
+		patiently().until(() -> workers() == NODES);
 	}
 
 	/** Starts a node with what it had stored. */
@@ -127,7 +132,7 @@ final class WorkCluster implements AutoCloseable {
 	void takeBack(int node) {
 		this.nodes.get(node).stop(Duration.ZERO);
 		this.nodes.set(node, node(node).build());
-		ClusterLocks.on(this.nodes.get(node), LEASE);
+		ClusterLocks.on(this.nodes.get(node), this.lease);
 		this.nodes.get(node).start();
 	}
 
