@@ -128,7 +128,7 @@ class ChangingMembersTests {
 
 	@Test
 	void aClusterGetsOtherQuorumsWithOrWithoutOtherNodes() {
-		this.cluster.start();
+		this.cluster = TestCluster.steady(3).start();
 		this.cluster.start(N4);
 		begin(this.cluster.config().nodes());
 		MemberChange grown = new MemberChange(Map.of(N4, ""), Set.of(), new FlexibleQuorum(4, 3));

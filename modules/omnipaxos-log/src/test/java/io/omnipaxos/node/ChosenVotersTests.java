@@ -129,7 +129,7 @@ class ChosenVotersTests {
 
 	@Test
 	void aVoterContinuesAloneAfterTheMajorityIsLost() {
-		start(3);
+		this.cluster = TestCluster.steady(3).building((builder) -> builder.voters(3, REPLACE_AFTER)).start();
 		resultOf(this.cluster.log(new NodeId(1)).append("one"));
 		NodeId leader = this.cluster.leader();
 		NodeId stays = this.cluster.allBut(leader).get(0);

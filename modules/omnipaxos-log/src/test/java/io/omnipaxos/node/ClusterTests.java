@@ -106,7 +106,7 @@ class ClusterTests {
 
 	@Test
 	void aLeaderThatIsCutOffSoonDoesNotCallItselfOne() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			await().until(cluster.log(leader)::isLeader);
 			assertThat(cluster.allBut(leader)).noneMatch((pid) -> cluster.log(pid).isLeader());
@@ -138,7 +138,7 @@ class ClusterTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void followersThatComeBackWithoutTheirLogsAreBroughtBackInStep(boolean idle) {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			if (!idle) {
 				resultOf(cluster.log(leader).append("before"));
@@ -181,7 +181,7 @@ class ClusterTests {
 	/** The proposer gets no message until its proposal is part of a snapshot. */
 	@Test
 	void anAppendThatASnapshotCoversIsDecidedAtAnUnknownIndex() {
-		try (TestCluster cluster = TestCluster.of(3).with(TextSnapshotter.type()).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).with(TextSnapshotter.type()).start()) {
 			NodeId deaf = cluster.follower();
 			resultOf(cluster.log(deaf).append("first"));
 			cluster.allBut(deaf).forEach((peer) -> cluster.network().cut(peer, deaf));
@@ -201,7 +201,7 @@ class ClusterTests {
 
 	@Test
 	void leadershipCanBeTaken() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId follower = cluster.follower();
 			cluster.log(follower).tryBecomeLeader();
 			await().until(() -> cluster.leader().equals(follower));

@@ -229,7 +229,7 @@ class FailStopTests {
 		try (TestCluster cluster = TestCluster.of(1).with(N1, this.storage).start()) {
 			ReplicatedLog<String> log = cluster.log(N1);
 			resultOf(log.append("a"));
-			assertThat(log.leader()).contains(N1);
+			assertThat(cluster.leader()).isEqualTo(N1);
 			this.storage.failWrites("disk full");
 			assertFailed(log.append("lost"), OutcomeUnknownException.class);
 			assertThat(log.leader()).isEmpty();

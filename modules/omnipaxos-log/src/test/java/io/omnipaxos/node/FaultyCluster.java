@@ -16,6 +16,7 @@ import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes with two logs each, whose members and disks can change, and whose messages may be
@@ -41,6 +42,15 @@ final class FaultyCluster implements AutoCloseable {
 
 	private final Map<NodeId, String> addresses = new ConcurrentHashMap<>();
 
+	private @Nullable SteadyTicks ticks;
+
+	/** Returns a cluster whose leaders only change if the test gives them a reason. */
+	static FaultyCluster steady() {
+		FaultyCluster cluster = new FaultyCluster();
+		cluster.ticks = new SteadyTicks();
+		return cluster;
+	}
+
 	/** Gives the transports the address of a node. */
 	void found(long pid, String address) {
 		this.addresses.put(new NodeId(pid), address);
@@ -61,17 +71,20 @@ final class FaultyCluster implements AutoCloseable {
 	}
 
 	void start(long pid, ClusterConfig settings) {
-		OmniPaxosNode node = OmniPaxosNode
+		OmniPaxosNode.Builder builder = OmniPaxosNode
 			.builder(new OmniPaxosConfig(settings,
 					ServerConfig.of(new NodeId(pid)).withElectionTickTimeout(10).withResendMessageTickTimeout(20)))
 			.storage(this.disks.computeIfAbsent(pid, (unknown) -> new Disk()))
 			.transport(new FaultyTransport(this.network.transport()))
 			.tickInterval(Duration.ofMillis(5))
 			.log(TEXTS)
-			.log(OTHERS)
-			.build();
+			.log(OTHERS);
+		OmniPaxosNode node = ((this.ticks != null) ? this.ticks.configure(builder) : builder).build();
 		this.nodes.put(pid, node);
 		node.start();
+		if (this.ticks != null) {
+			this.ticks.add(node);
+		}
 	}
 
 	void startAll() {
@@ -104,6 +117,9 @@ final class FaultyCluster implements AutoCloseable {
 	@Override
 	public void close() {
 		this.nodes.values().forEach((node) -> node.stop(Duration.ZERO));
+		if (this.ticks != null) {
+			this.ticks.shutdown();
+		}
 	}
 
 	/** Does what the transport of an application may do. */

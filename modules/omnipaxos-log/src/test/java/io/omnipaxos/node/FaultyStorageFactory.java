@@ -1,10 +1,12 @@
 package io.omnipaxos.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.omnipaxos.core.model.Entry;
@@ -18,7 +20,11 @@ import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.core.storage.StorageOp;
 import org.jspecify.annotations.Nullable;
 
-/** Storages in memory that fail, or are slow, when they are told to. */
+/**
+ * Storages in memory that fail, or are slow, when they are told to. A write of only the
+ * decided index neither fails nor is held: it comes at a tick, and could overtake the
+ * write that a test means.
+ */
 public final class FaultyStorageFactory extends StorageFactoryDecorator {
 
 	private static final String ANY = "*";
@@ -32,6 +38,8 @@ public final class FaultyStorageFactory extends StorageFactoryDecorator {
 	private volatile @Nullable StorageException readFault;
 
 	private volatile @Nullable Exception undeclaredFault;
+
+	private volatile long writeNanos;
 
 	private final AtomicInteger failedReads = new AtomicInteger();
 
@@ -56,7 +64,12 @@ public final class FaultyStorageFactory extends StorageFactoryDecorator {
 		this.writeFaults.put(log, reason);
 	}
 
-	/** Every write passes here. */
+	/** Has every write take at least so long. */
+	public void slowDown(Duration write) {
+		this.writeNanos = write.toNanos();
+	}
+
+	/** Writes pass here. */
 	public Gate writes() {
 		return this.writes;
 	}
@@ -146,12 +159,22 @@ public final class FaultyStorageFactory extends StorageFactoryDecorator {
 
 		@Override
 		public void write(List<StorageOp> ops) {
+			long end = System.nanoTime() + FaultyStorageFactory.this.writeNanos;
+			while (end - System.nanoTime() > 0) {
+				LockSupport.parkNanos(end - System.nanoTime());
+			}
+			if (!ops.stream().allMatch(StorageOp.SetDecided.class::isInstance)) {
+				holdOrFail();
+			}
+			throwIf(Thread.currentThread().isInterrupted() ? "closed by interrupt, as files are" : null);
+			super.write(ops);
+		}
+
+		private void holdOrFail() {
 			FaultyStorageFactory.this.writes.pass();
 			throwUndeclared(FaultyStorageFactory.this.undeclaredFault);
 			throwIf(FaultyStorageFactory.this.writeFaults.get(ANY));
 			throwIf(FaultyStorageFactory.this.writeFaults.get(this.log));
-			throwIf(Thread.currentThread().isInterrupted() ? "closed by interrupt, as files are" : null);
-			super.write(ops);
 		}
 
 		@Override

@@ -98,7 +98,7 @@ class HandOverTests {
 	/** Nodes 1 to 3 vote and have another log, and nodes 4 and 5 don't. */
 	private EntryType<String> beginRollback(String name) {
 		EntryType<String> dropped = EntryType.of(String.class).named(name);
-		this.cluster = TestCluster.of(3);
+		this.cluster = TestCluster.steady(3);
 		this.replaceAfter = PATIENT;
 		start((builder) -> builder.log(dropped), 1, 2, 3);
 		write(1, dropped, "before");
@@ -144,8 +144,13 @@ class HandOverTests {
 		EntryType<String> dropped = beginRollback("wishes");
 		leave(1);
 		awaitVoters(3, dropped, 2L, 3L);
+		// If no successor was ready, the third vote is only given now.
+		await().until(() -> voters(3, TEXTS), (now) -> now.size() == 3 && !now.contains(1L));
 		this.cluster.kill(new NodeId(2));
 		awaitVoters(3, TEXTS, 3L, 4L, 5L);
+		// A log that has not heard its new voters yet would be taken from them, too.
+		await().until(() -> node(3).log(TEXTS).status().connectivity(),
+				(heard) -> heard.leader() && heard.prepareQuorum());
 		await().until(node(3)::canContinueAlone);
 
 		resultOf(node(3).continueAlone());

@@ -1,5 +1,6 @@
 package io.omnipaxos.node;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
@@ -18,6 +19,8 @@ class HeldUpTests {
 
 	private final FaultyStorageFactory storage = new FaultyStorageFactory();
 
+	private final CompletableFuture<Void> held = new CompletableFuture<>();
+
 	private final CountDownLatch goOn = new CountDownLatch(1);
 
 	@Test
@@ -31,7 +34,7 @@ class HeldUpTests {
 
 			this.goOn.countDown();
 			await().until(() -> log.status().role().leads());
-			assertThat(node.heldUp("texts")).isZero();
+			await().until(() -> node.heldUp("texts").isZero());
 			resultOf(log.append("goes on"));
 		});
 	}
@@ -52,11 +55,12 @@ class HeldUpTests {
 	private void holdUp(Consumer<OmniPaxosNode> test) {
 		try (TestCluster cluster = TestCluster.of(1).with(N1, this.storage).start()) {
 			OmniPaxosNode node = cluster.node(N1);
-			assertThat(node.heldUp("texts")).isZero();
+			await().until(() -> node.heldUp("texts").isZero());
 			resultOf(cluster.log(N1).append("leading"));
 			this.storage.writes().hold();
 			cluster.log(N1).append("held up").thenRun(this::awaitGoingOn);
 			this.storage.writes().release();
+			resultOf(this.held);
 			await().until(() -> !node.heldUp("texts").isZero());
 			try {
 				test.accept(node);
@@ -68,6 +72,7 @@ class HeldUpTests {
 	}
 
 	private void awaitGoingOn() {
+		this.held.complete(null);
 		try {
 			this.goOn.await();
 		}

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -229,8 +230,7 @@ class LogsGoOnTogetherTests {
 	/** The removed node is needed until then. */
 	@Test
 	void anEmptyLogGoesOnThoughItsLeaderIsCutOffWhileItWouldFollowTheOthers() {
-		await().until(() -> log(1, STOCK).status().leader() != null);
-		long leader = Objects.requireNonNull(log(1, STOCK).status().leader()).value();
+		long leader = await().until(log(1, STOCK)::leader, Optional::isPresent).orElseThrow().value();
 		long leaving = (leader == 3) ? 2 : 3;
 		this.silenced = leader;
 		this.nodes.get(6 - leader - leaving).changeMembers(MemberChange.adding(4).andRemoving(leaving), PATIENCE);

@@ -29,7 +29,7 @@ class MaintenanceTests {
 				reasons.add(ballot.pid() + " " + reason.name());
 			}
 		};
-		try (TestCluster cluster = TestCluster.of(3).with(listener).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).with(listener).start()) {
 			NodeId before = cluster.leader();
 			List<NodeId> others = cluster.allBut(before);
 			resultOf(cluster.log(before).append("entry"));
@@ -43,7 +43,7 @@ class MaintenanceTests {
 
 	@Test
 	void aDrainedNodeLeadsNothingUntilItIsTakenBack() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId drained = cluster.leader();
 			NodeId other = cluster.follower();
 			resultOf(cluster.log(other).append("entry"));
@@ -65,7 +65,7 @@ class MaintenanceTests {
 	/** A node that is about to be stopped is better than no leader. */
 	@Test
 	void aDrainedNodeLeadsWhereItAloneReachesAMajority() {
-		try (TestCluster cluster = TestCluster.of(5).start()) {
+		try (TestCluster cluster = TestCluster.steady(5).start()) {
 			NodeId hub = cluster.leader();
 			List<NodeId> others = cluster.allBut(hub);
 			resultOf(cluster.log(hub).append("before"));

@@ -59,7 +59,7 @@ class NextConfigurationTests {
 	/** The answer was lost, for example, and the others already run in the next one. */
 	@Test
 	void whoAsksAgainIsAnsweredTheSame() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			OmniPaxosNode node = cluster.node(leader);
 			ClusterConfig next = ClusterConfig.of(2, cluster.follower().value(), leader.value());
@@ -72,7 +72,7 @@ class NextConfigurationTests {
 
 	@Test
 	void aNodeThatRunsNowHasToGoOn() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId gone = cluster.follower();
 			OmniPaxosNode node = cluster.node(cluster.leader());
 			cluster.kill(gone);
@@ -87,7 +87,7 @@ class NextConfigurationTests {
 	/** New nodes can't get it, and a single node could decide nothing any more. */
 	@Test
 	void aTrimmedLogGoesOnlyWhereEnoughNodesHaveIt() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			OmniPaxosNode node = cluster.node(leader);
 			ReplicatedLog<String> log = cluster.log(leader);
@@ -134,7 +134,7 @@ class NextConfigurationTests {
 	/** The others have not ended, and this node would remove it. */
 	@Test
 	void aSnapshotOfANodeThatLeavesDoesNotCount() {
-		try (TestCluster cluster = TestCluster.of(3).with(TextSnapshotter.type()).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).with(TextSnapshotter.type()).start()) {
 			NodeId leader = cluster.leader();
 			ReplicatedLog<String> log = cluster.log(leader);
 			resultOf(log.append("one"));

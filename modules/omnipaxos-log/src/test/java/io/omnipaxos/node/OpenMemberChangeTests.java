@@ -31,6 +31,8 @@ class OpenMemberChangeTests {
 
 	private final LocalNetwork network = new LocalNetwork();
 
+	private final SteadyTicks ticks = new SteadyTicks();
+
 	private volatile boolean losing;
 
 	private final List<OmniPaxosNode> nodes = LongStream.of(1, 2, 3).mapToObj(this::start).toList();
@@ -43,6 +45,7 @@ class OpenMemberChangeTests {
 	@AfterEach
 	void stop() {
 		this.nodes.forEach((node) -> node.stop(Duration.ZERO));
+		this.ticks.shutdown();
 	}
 
 	@Test
@@ -92,15 +95,15 @@ class OpenMemberChangeTests {
 	}
 
 	private OmniPaxosNode start(long pid) {
-		OmniPaxosNode node = OmniPaxosNode
+		OmniPaxosNode.Builder builder = OmniPaxosNode
 			.builder(new OmniPaxosConfig(CLUSTER,
 					ServerConfig.of(new NodeId(pid)).withElectionTickTimeout(20).withResendMessageTickTimeout(20)))
 			.storage(new MemoryStorageFactory("data" + pid, 0))
 			.transport(new Lossy(this.network.transport()))
-			.tickInterval(Duration.ofMillis(5))
-			.log(TestCluster.TEXTS)
-			.build();
+			.log(TestCluster.TEXTS);
+		OmniPaxosNode node = this.ticks.configure(builder).build();
 		node.start();
+		this.ticks.add(node);
 		return node;
 	}
 

@@ -28,7 +28,7 @@ class PeerExchangeTests {
 	@Test
 	void aQuestionThatTakesLongHoldsUpNoLog() throws InterruptedException {
 		NodeId asks = this.cluster.leader();
-		NodeId answers = this.cluster.follower();
+		NodeId answers = this.cluster.allBut(asks).get(0);
 		CountDownLatch asked = new CountDownLatch(1);
 		CompletableFuture<byte[]> answer = new CompletableFuture<>();
 		this.cluster.node(answers).exchange().answer("slow", (from, question) -> {

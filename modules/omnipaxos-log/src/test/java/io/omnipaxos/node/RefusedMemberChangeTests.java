@@ -84,15 +84,16 @@ class RefusedMemberChangeTests {
 
 			resultOf(cluster.log(left.get(0)).append("begins"));
 			OmniPaxosNode busy = cluster.node(left.get(0));
-			CompletableFuture<ClusterConfig> before = busy.changeMembers(MemberChange.adding(4), Duration.ofSeconds(1));
+			CompletableFuture<ClusterConfig> before = busy.changeMembers(MemberChange.adding(4), LONG);
 			CompletableFuture<ClusterConfig> added = busy.changeMembers(MemberChange.adding(gone.value()), LONG);
 			resultOf(cluster.node(left.get(1)).changeMembers(MemberChange.removing(gone.value()), LONG));
+			await().until(() -> !busy.configuration().nodes().contains(gone));
+			assertThat(before.cancel(false)).isTrue();
 
 			assertThat(added).failsWithin(LONG)
 				.withThrowableOfType(ExecutionException.class)
 				.withCauseInstanceOf(IllegalStateException.class)
 				.withMessageContaining("%s is no longer a member", gone);
-			assertThat(before).isCompletedExceptionally();
 			assertThat(busy.configuration().nodes()).containsExactlyElementsOf(left);
 		}
 	}

@@ -72,7 +72,7 @@ class ReplicatedLogTests {
 	@Test
 	void whatIsNotDecidedYetIsReadAsSuch() {
 		this.cluster.close();
-		this.cluster = TestCluster.of(3).start();
+		this.cluster = TestCluster.steady(3).start();
 		NodeId leader = this.cluster.leader();
 		this.cluster.network().isolate(leader);
 		ReplicatedLog<String> log = this.cluster.log(leader);
@@ -125,7 +125,7 @@ class ReplicatedLogTests {
 
 	@Test
 	void appendsToAFullLogWaitUntilItIsTrimmed() {
-		this.cluster = TestCluster.of(3).with((server) -> server.withLimits(SMALL));
+		this.cluster = TestCluster.steady(3).with((server) -> server.withLimits(SMALL));
 		for (long pid = 1; pid <= 3; pid++) {
 			this.cluster.with(new NodeId(pid), new MemoryStorageFactory("small-" + pid, 0, 1000));
 		}
@@ -201,7 +201,7 @@ class ReplicatedLogTests {
 	@Test
 	void aFollowerMayNotTrim() {
 		this.cluster.close();
-		this.cluster = TestCluster.of(3).start();
+		this.cluster = TestCluster.steady(3).start();
 		ReplicatedLog<String> log = this.cluster.log(this.cluster.follower());
 		assertRefused(log.trim(), CompactionException.class);
 	}

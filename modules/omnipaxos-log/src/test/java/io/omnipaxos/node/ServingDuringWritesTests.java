@@ -94,14 +94,11 @@ class ServingDuringWritesTests {
 
 	/** Returns the length of the log afterwards. */
 	private long writeSlowly(ReplicatedLog<String> log) {
-		long index = resultOf(log.append("first")).index();
+		this.storage.slowDown(SLOW);
 		for (int i = 0; i < SLOW_WRITES; i++) {
-			CompletableFuture<Appended> slow = appendAndHold(log);
-			await().pollInterval(SLOW).during(SLOW).until(this.storage.writes()::isHolding);
-			this.storage.writes().release();
-			index = resultOf(slow).index();
+			resultOf(log.append("slow"));
 		}
-		return index + 1;
+		return SLOW_WRITES;
 	}
 
 	private CompletableFuture<Appended> appendAndHold(ReplicatedLog<String> log) {

@@ -37,7 +37,7 @@ class ServingLaggardsTests {
 	@BeforeEach
 	void missAPart() {
 		Limits littleCached = new Limits(1000, 100_000, 2000, 1000, 100_000, 5000);
-		this.cluster = TestCluster.of(3)
+		this.cluster = TestCluster.steady(3)
 			.with(N1, this.storages.get(0))
 			.with(N2, this.storages.get(1))
 			.with((server) -> server.withLimits(littleCached))

@@ -123,7 +123,9 @@ class SlowStorageTests {
 	 */
 	@Test
 	void aStallOfManyElectionTimeoutsIsNoReasonForAnElection() {
-		try (TestCluster cluster = TestCluster.of(3).with(N1, this.storage).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).with(N1, this.storage).start()) {
+			// Otherwise, the first election may outbid it.
+			cluster.leader();
 			cluster.log(N2).tryBecomeLeader();
 			await().until(() -> cluster.leader().equals(N2));
 			resultOf(cluster.log(N1).append("in step"));

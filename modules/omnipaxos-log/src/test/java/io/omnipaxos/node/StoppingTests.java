@@ -234,7 +234,7 @@ class StoppingTests {
 
 	@Test
 	void statusIsThereAtAnyTime() {
-		try (TestCluster cluster = TestCluster.of(3)) {
+		try (TestCluster cluster = TestCluster.steady(3)) {
 			OmniPaxosNode node = cluster.build(N1);
 			assertThat(node.log(TestCluster.TEXTS).status().leader()).isNull();
 			assertThat(node.log(TestCluster.TEXTS).indexes().accepted()).isZero();

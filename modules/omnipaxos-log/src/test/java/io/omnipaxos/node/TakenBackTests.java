@@ -36,7 +36,7 @@ class TakenBackTests {
 	/** Ends before the other one, and changes its members before it. */
 	private static final EntryType<String> FIRST = FaultyCluster.OTHERS;
 
-	private final FaultyCluster cluster = new FaultyCluster();
+	private final FaultyCluster cluster = FaultyCluster.steady();
 
 	/** A follower whose proposals are lost. */
 	private long asked;

@@ -19,6 +19,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 
 /** Complete nodes in one process, with storages that survive their restarts. */
 public final class TestCluster implements AutoCloseable {
@@ -44,6 +45,8 @@ public final class TestCluster implements AutoCloseable {
 
 	private UnaryOperator<Transport> transports = UnaryOperator.identity();
 
+	private @Nullable SteadyTicks ticks;
+
 	private TestCluster(int size) {
 		this.config = ClusterConfig.of(1, LongStream.rangeClosed(1, size).toArray());
 		this.config.nodes().forEach((pid) -> this.storages.put(pid, new MemoryStorageFactory("data-" + pid, 0)));
@@ -51,6 +54,13 @@ public final class TestCluster implements AutoCloseable {
 
 	public static TestCluster of(int size) {
 		return new TestCluster(size);
+	}
+
+	/** Returns a cluster whose leader only changes if the test gives it a reason. */
+	public static TestCluster steady(int size) {
+		TestCluster cluster = new TestCluster(size);
+		cluster.ticks = new SteadyTicks();
+		return cluster;
 	}
 
 	public TestCluster with(EntryType<String> other) {
@@ -94,7 +104,7 @@ public final class TestCluster implements AutoCloseable {
 		OmniPaxosNode node = build(pid);
 		this.nodes.put(pid, node);
 		node.start();
-		return node;
+		return started(node);
 	}
 
 	/** Starts a node as one that finds its cluster, unless its storage names one. */
@@ -104,6 +114,13 @@ public final class TestCluster implements AutoCloseable {
 		this.nodes.keySet().forEach((other) -> others.put(other, ""));
 		this.nodes.put(pid, node);
 		node.start(node.storedConfiguration().orElse(found), others);
+		return started(node);
+	}
+
+	private OmniPaxosNode started(OmniPaxosNode node) {
+		if (this.ticks != null) {
+			this.ticks.add(node);
+		}
 		return node;
 	}
 
@@ -115,13 +132,13 @@ public final class TestCluster implements AutoCloseable {
 	public OmniPaxosNode build(NodeId pid) {
 		ServerConfig server = this.settings
 			.apply(ServerConfig.of(pid).withElectionTickTimeout(10).withResendMessageTickTimeout(20));
-		return this.builder.apply(OmniPaxosNode.builder(new OmniPaxosConfig(this.config, server)))
+		OmniPaxosNode.Builder node = this.builder.apply(OmniPaxosNode.builder(new OmniPaxosConfig(this.config, server)))
 			.storage(this.storages.computeIfAbsent(pid, (unknown) -> new MemoryStorageFactory("data-" + pid, 0)))
 			.transport(this.transports.apply(this.network.transport()))
 			.tickInterval(Duration.ofMillis(5))
 			.listener(this.listener)
-			.log(this.type)
-			.build();
+			.log(this.type);
+		return ((this.ticks != null) ? this.ticks.configure(node) : node).build();
 	}
 
 	/** Stops a node without a handover. */
@@ -192,6 +209,9 @@ public final class TestCluster implements AutoCloseable {
 	@Override
 	public void close() {
 		this.nodes.values().forEach((node) -> node.stop(Duration.ZERO));
+		if (this.ticks != null) {
+			this.ticks.shutdown();
+		}
 	}
 
 }

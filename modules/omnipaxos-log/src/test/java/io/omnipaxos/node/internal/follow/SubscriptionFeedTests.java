@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
@@ -30,7 +31,7 @@ class SubscriptionFeedTests {
 		FutureTask<Step> next = new FutureTask<>(() -> this.feed.next(0));
 		Thread thread = new Thread(next);
 		thread.start();
-		Awaitility.await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await().until(() -> rests(thread));
 
 		this.feed.offer(recent(0));
 		Awaitility.await().during(Duration.ofMillis(50)).until(() -> !next.isDone());
@@ -46,7 +47,7 @@ class SubscriptionFeedTests {
 		FutureTask<Step> next = new FutureTask<>(() -> this.feed.next(0));
 		Thread thread = new Thread(next);
 		thread.start();
-		Awaitility.await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await().until(() -> rests(thread));
 
 		this.feed.offerDecided(1, false);
 		Awaitility.await().during(Duration.ofMillis(50)).until(() -> !next.isDone());
@@ -82,6 +83,10 @@ class SubscriptionFeedTests {
 
 		this.feed.answerReached(1);
 		assertThat(reached).isCompletedWithValue(1L);
+	}
+
+	private static boolean rests(Thread thread) {
+		return LockSupport.getBlocker(thread) != null && thread.getState() == Thread.State.TIMED_WAITING;
 	}
 
 	private static Recent recent(long index) {

@@ -207,7 +207,7 @@ class InboxTests {
 		await().untilAsserted(() -> assertThat(taken).hasValue(2 * rounds));
 		this.inbox.requestStop();
 		await().until(() -> !consumer.isAlive());
-		assertThat(producers).noneMatch(Thread::isAlive);
+		await().until(() -> producers.stream().noneMatch(Thread::isAlive));
 	}
 
 	/** Two at a time would take the same one, and count it once. */

@@ -45,7 +45,7 @@ class SnapshotMakerTests {
 			resultOf(snapshotter.begun);
 
 			assertThat(resultOf(log.append("b")).index()).isEqualTo(1);
-			assertThat(cluster.node(N1).heldUp("texts")).isZero();
+			await().until(() -> cluster.node(N1).heldUp("texts").isZero());
 			assertThat(snapshot).isNotDone();
 
 			snapshotter.go.complete(null);
