@@ -17,7 +17,7 @@ record Notices(NodeId self, OmniPaxos core, ReplicaView view, ReplicaCounters co
 	void handle(Notice notice) {
 		if (notice instanceof Notice.Decided decided) {
 			this.counters.decided(decided.entries());
-			this.view.publishDecided(decided.from() + decided.entries().size());
+			this.view.publishDecided(decided.from() + decided.entries().size(), this.core.lineage());
 			if (decided.entries().get(decided.entries().size() - 1) instanceof Entry.StopSign) {
 				// Callers that are answered now may ask immediately whether the log has
 				// ended.

@@ -127,8 +127,13 @@ public final class ReplicaView {
 		this.indexes = current;
 	}
 
-	/** Publishes that stored entries are decided. */
-	void publishDecided(long decided) {
+	/**
+	 * Publishes that stored entries are decided. The first gives the log its identity.
+	 */
+	void publishDecided(long decided, Lineage latest) {
+		if (latest != this.lineage) {
+			this.lineage = latest;
+		}
 		LogIndexes now = this.indexes;
 		if (decided > now.decided()) {
 			this.indexes = new LogIndexes(now.snapshotBase(), now.snapshotSize(), now.compacted(), decided,
