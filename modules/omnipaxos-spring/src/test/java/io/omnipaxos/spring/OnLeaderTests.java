@@ -43,8 +43,8 @@ import static org.awaitility.Awaitility.await;
 /** Beans of two nodes with methods that run on one node only. */
 class OnLeaderTests {
 
-	/** A busy machine may pause for a second. */
-	private static final Duration LEASE = Duration.ofSeconds(2);
+	/** A busy machine may pause for seconds. */
+	private static final Duration LEASE = Duration.ofSeconds(5);
 
 	private final LocalCluster cluster = new LocalCluster(ClusterLocks.log());
 
@@ -122,8 +122,12 @@ class OnLeaderTests {
 	/** Spring would wait for the listener, and the listener for Spring. */
 	@Test
 	void aListenerOfTheRoleMayCloseTheApplication() {
-		AnnotationConfigApplicationContext application = start(0, Work.class, Closing.class);
-		assertThat(application.getBean(Closing.class).closed).succeedsWithin(Duration.ofSeconds(20));
+		AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext();
+		// It may be closed before a bean can be looked up.
+		Closing closing = new Closing(application);
+		application.registerBean(Closing.class, () -> closing);
+		start(application, 0, Work.class);
+		assertThat(closing.closed).succeedsWithin(Duration.ofSeconds(20));
 	}
 
 	@Test

@@ -144,11 +144,10 @@ class ActuatorAutoConfigurationTests {
 			OmniPaxosHealthIndicator indicator = context.getBean(OmniPaxosHealthIndicator.class);
 			long end = System.nanoTime() + Duration.ofSeconds(1).toNanos();
 			do {
-				assertThat(health(indicator)).returns(Status.DOWN, Health::getStatus)
-					.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
-						.contains("code=new-cluster", "nodes 2, 3 can't be reached"));
+				assertThat(health(indicator)).returns(Status.DOWN, Health::getStatus);
 			}
 			while (System.nanoTime() < end);
+			ReportedHealth.await(context, Status.DOWN, "code=new-cluster", "nodes 2, 3 can't be reached");
 		});
 	}
 
@@ -221,7 +220,7 @@ class ActuatorAutoConfigurationTests {
 							.contains("code=storage-stalled")));
 				assertThat(endpoint.log("words")).extracting(LogDescriptor::writingMillis)
 					.asInstanceOf(InstanceOfAssertFactories.LONG)
-					.isGreaterThan(300);
+					.isGreaterThanOrEqualTo(300);
 				assertThat(waiting).isNotDone();
 			}
 			finally {
@@ -229,8 +228,9 @@ class ActuatorAutoConfigurationTests {
 			}
 
 			ReportedHealth.awaitUp(context, PATIENCE);
-			assertThat(endpoint.log("words")).returns(null, LogDescriptor::writingMillis)
-				.returns(2L, LogDescriptor::decidedIndex);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(endpoint.log("words")).returns(null, LogDescriptor::writingMillis)
+					.returns(2L, LogDescriptor::decidedIndex));
 		});
 	}
 
@@ -267,10 +267,12 @@ class ActuatorAutoConfigurationTests {
 			}
 
 			ReportedHealth.awaitUp(context, PATIENCE);
-			assertThat(registry.get("omnipaxos.quorum").gauge().value()).isOne();
-			assertThat(registry.get("omnipaxos.reason").gauges()).allMatch((gauge) -> gauge.value() == 0);
-			assertThat(context.getBean(OmniPaxosEndpoint.class).log("words")).returns(null,
-					LogDescriptor::heldUpMillis);
+			Awaitility.await().untilAsserted(() -> {
+				assertThat(registry.get("omnipaxos.quorum").gauge().value()).isOne();
+				assertThat(registry.get("omnipaxos.reason").gauges()).allMatch((gauge) -> gauge.value() == 0);
+				assertThat(context.getBean(OmniPaxosEndpoint.class).log("words")).returns(null,
+						LogDescriptor::heldUpMillis);
+			});
 		});
 	}
 

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
+import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.message.AcceptMessage;
 import io.omnipaxos.core.message.CatchUpMessage;
@@ -105,9 +106,10 @@ class OpenEndTests {
 		return entry instanceof Entry.StopSign stopSign && !stopSign.next().isSameAs(CLUSTER);
 	}
 
+	/** A follower that took over during a pause would decide the end itself. */
 	private OmniPaxosNode start(long pid) {
 		ServerConfig server = ServerConfig.of(new NodeId(pid))
-			.withElectionTickTimeout(20)
+			.withElectionTickTimeout(100)
 			.withResendMessageTickTimeout(20);
 		OmniPaxosNode node = OmniPaxosNode.builder(new OmniPaxosConfig(CLUSTER, server))
 			.storage(new MemoryStorageFactory("disk " + pid, 0))
@@ -124,6 +126,8 @@ class OpenEndTests {
 		assertThat(this.nodes.get(0).log(WORDS).append("begins")).succeedsWithin(PATIENCE);
 		OmniPaxosNode some = this.nodes.stream().filter(OpenEndTests::follows).findFirst().orElseThrow();
 		assertThat(some.log(WORDS).awaitDecided(1)).succeedsWithin(PATIENCE);
+		// It only ends a configuration if it has heard that the others run.
+		Awaitility.await().until(() -> some.log(WORDS).status().peers().stream().allMatch(PeerStatus::connected));
 		return some;
 	}
 

@@ -28,4 +28,13 @@ final class ReportedHealth {
 			.untilAsserted(() -> assertThat(of(context).getStatus()).isEqualTo(Status.UP));
 	}
 
+	/** A log's thread that is late has a reason of its own for a moment. */
+	static void await(ApplicationContext context, Status status, String... details) {
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(of(context)).returns(status, Health::getStatus)
+				.extracting((health) -> health.getDetails().get("logs"))
+				.asString()
+				.contains(details));
+	}
+
 }

@@ -61,9 +61,7 @@ class RolloutTests {
 	void aLogThatMostNodesDoNotHaveYetTakesNoNodeOutOfService() {
 		LongStream.of(2, 3).forEach((pid) -> start(pid, NewVersion.old()));
 		this.contextRunner.run((context) -> {
-			ReportedHealth.awaitUp(context, PATIENCE);
-			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
-				.contains("code=new-log", "starts once nodes 2, 3 have it");
+			ReportedHealth.await(context, Status.UP, "code=new-log", "starts once nodes 2, 3 have it");
 
 			stopTheOthers();
 			LongStream.of(2, 3).forEach((pid) -> start(pid, NewVersion.old(), NewVersion.added()));
@@ -97,9 +95,8 @@ class RolloutTests {
 				.peers()
 				.stream()
 				.noneMatch((peer) -> peer.pid().equals(new NodeId(3)) && peer.connected()));
+			ReportedHealth.await(context, Status.UP, "code=new-log", "starts once all members have it");
 			assertThat(waiting.isAwaited(NewVersion.added().name())).isTrue();
-			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
-				.contains("code=new-log", "starts once all members have it");
 			start(3, storages.get(3), NewVersion.old(), NewVersion.added());
 			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
 			assertThat(node.log(NewVersion.added()).append("first")).succeedsWithin(PATIENCE);
@@ -119,9 +116,7 @@ class RolloutTests {
 		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
 
 		this.contextRunner.withBean(StorageFactory.class, () -> storages.get(1)).run((context) -> {
-			ReportedHealth.awaitUp(context, PATIENCE);
-			assertThat(ReportedHealth.of(context).getDetails().get("logs")).asString()
-				.contains("code=new-log", "starts once nodes 2, 3 have it");
+			ReportedHealth.await(context, Status.UP, "code=new-log", "starts once nodes 2, 3 have it");
 
 			stopTheOthers();
 			LongStream.of(2, 3)

@@ -84,7 +84,7 @@ class StateReadinessTests {
 			Replicated<Sales> sales = context.getBean(Shop.class).sales();
 			CompletableFuture<Integer> waiting = sales.submit(new Count());
 			Awaitility.await().atMost(PATIENCE).until(() -> sales.log().indexes().decided() == 1);
-			assertThat(ReportedHealth.of(context).getStatus()).isEqualTo(Status.UP);
+			ReportedHealth.awaitUp(context, PATIENCE);
 
 			Count.TURNS.release();
 			assertThat(waiting).succeedsWithin(PATIENCE);
@@ -105,11 +105,8 @@ class StateReadinessTests {
 			.thenReturn(new StateStatus(0, Condition.RUNNING, "the clock of node 3 is off", Warning.CLOCK_OFF));
 		this.contextRunner.withBean("mock", Replicated.class, () -> state)
 			.withBean("notes", EntryType.class, () -> EntryType.ofBytes("notes"))
-			.run((context) -> {
-				ReportedHealth.awaitUp(context, PATIENCE);
-				assertThat(String.valueOf(ReportedHealth.of(context).getDetails().get("logs")))
-					.contains("code=clock-off", "reason=the clock of node 3 is off");
-			});
+			.run((context) -> ReportedHealth.await(context, Status.UP, "code=clock-off",
+					"reason=the clock of node 3 is off"));
 	}
 
 	/** There is no bean for the state of the locks. */

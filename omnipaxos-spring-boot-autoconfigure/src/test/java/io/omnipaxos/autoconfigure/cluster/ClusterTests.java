@@ -87,8 +87,10 @@ class ClusterTests {
 
 		cluster.stop(leader);
 
-		assertThat(cluster.log(follower).leader())
-			.hasValueSatisfying((next) -> assertThat(next.value()).isNotEqualTo(leader));
+		// Only the successor is certain to know of it already.
+		assertThat(
+				Stream.of(1, 2, 3).filter((pid) -> pid != leader).flatMap((pid) -> cluster.log(pid).leader().stream()))
+			.anyMatch((next) -> next.value() != leader);
 		cluster.append(follower, "after");
 		assertThat(keys(follower, from, 2)).containsExactly("before", "after");
 	}

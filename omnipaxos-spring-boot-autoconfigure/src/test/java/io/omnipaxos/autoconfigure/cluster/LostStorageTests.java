@@ -88,8 +88,8 @@ class LostStorageTests {
 		assertThat(cluster.log(3).awaitDecided(this.known + 1)).succeedsWithin(TestCluster.PATIENCE);
 
 		assertThat(cluster.post(1, "/actuator/omnipaxos", "{\"add\": \"3\"}").statusCode()).isEqualTo(200);
+		Awaitility.await().until(() -> !cluster.log(3).status().learner());
 		awaitHealth(3, 200, "\"status\":\"UP\"");
-		assertThat(cluster.log(3).status().learner()).isFalse();
 	}
 
 	private void awaitHealth(int pid, int status, String... parts) {

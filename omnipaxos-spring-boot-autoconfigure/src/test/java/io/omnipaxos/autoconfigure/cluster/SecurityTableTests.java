@@ -80,6 +80,12 @@ class SecurityTableTests {
 
 	private static final NodeId ONE = new NodeId(1);
 
+	private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+	/** A first handshake that takes too long would look like a refusal. */
+	private static final StreamSettings PATIENT = new StreamSettings(StreamSettings.DEFAULTS.path(), 32 << 20, PATIENCE,
+			PATIENCE, PATIENCE, Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(1), 100_000, 64 << 20);
+
 	/** The texts of the cells, and who is allowed in then. */
 	private static final Map<String, Set<Visitor>> CELLS = Map.of("anyone", EnumSet.allOf(Visitor.class), "no one",
 			EnumSet.noneOf(Visitor.class), "nodes that know it", EnumSet.of(Visitor.NODE), "nodes that have one",
@@ -323,7 +329,7 @@ class SecurityTableTests {
 
 		/** Opens a stream like a node. Returns whether it is accepted. */
 		boolean connect(NodeId node) {
-			PeerStreams streams = new PeerStreams(StreamSettings.DEFAULTS, security(node),
+			PeerStreams streams = new PeerStreams(PATIENT, security(node),
 					new NodeAddresses(Map.of(ONE, uri(), node, URI.create("http://127.0.0.1:1")), null));
 			ClusterConfig cluster = ClusterConfig.of(1, 1, 2, 3);
 			Peers peers = new Peers(cluster, Map.of(ONE, ""), !cluster.nodes().contains(node));
@@ -332,7 +338,7 @@ class SecurityTableTests {
 						new MemoryStorageFactory("not used", 0).peersIn(1),
 						new OmniPaxosConfig(cluster, ServerConfig.of(node)), peers), new Deaf());
 				return Awaitility.await()
-					.atMost(Duration.ofSeconds(20))
+					.atMost(PATIENCE)
 					.until(() -> streams.connections().get(ONE),
 							(connection) -> connection.connected() || isRefused(connection))
 					.connected();

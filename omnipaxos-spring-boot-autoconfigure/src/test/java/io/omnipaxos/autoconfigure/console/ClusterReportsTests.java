@@ -52,9 +52,12 @@ class ClusterReportsTests {
 				.atMost(Duration.ofSeconds(20))
 				.until(() -> questions.get() == 0);
 
+			long start = System.nanoTime();
 			reports.gather("words");
 			reports.gather("words");
-			Awaitility.await().untilAsserted(() -> assertThat(questions).hasValue(1));
+			// A report is only kept for this time.
+			int most = (System.nanoTime() - start < Duration.ofMillis(900).toNanos()) ? 1 : 2;
+			Awaitility.await().untilAsserted(() -> assertThat(questions).hasValueBetween(1, most));
 
 			Awaitility.await()
 				.untilAsserted(() -> assertThat(reports.gather("words")).element(1)

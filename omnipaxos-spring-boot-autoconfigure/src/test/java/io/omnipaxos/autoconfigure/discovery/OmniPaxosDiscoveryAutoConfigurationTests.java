@@ -138,7 +138,7 @@ class OmniPaxosDiscoveryAutoConfigurationTests {
 			.web(WebApplicationType.NONE)
 			.properties("spring.datasource.generate-unique-name=true")
 			.properties(properties);
-		assertThat(CompletableFuture.runAsync(application::run)).failsWithin(Duration.ofSeconds(20))
+		assertThat(CompletableFuture.runAsync(application::run)).failsWithin(Duration.ofMinutes(1))
 			.withThrowableThat()
 			.havingRootCause()
 			.isInstanceOf(InvalidConfigurationPropertyValueException.class)

@@ -60,8 +60,7 @@ class GracefulStopTests {
 		for (int pid = 1; pid <= 3; pid++) {
 			start(pid, otherServer);
 		}
-		Awaitility.await().atMost(PATIENCE).until(() -> leader() > 0);
-		int leader = leader();
+		int leader = Awaitility.await().atMost(PATIENCE).until(this::leader, (pid) -> pid > 0);
 		ConfigurableApplicationContext leading = this.nodes.get(leader - 1);
 		CompletableFuture<String> waiting = get(leader, "/buy");
 		CompletableFuture<String> withoutThread = get(leader, "/buy-later");

@@ -77,7 +77,7 @@ class OmniPaxosProblemAdviceTests {
 				// A request that arrives before the node knows this waits for a quorum.
 				.ignoreExceptionsInstanceOf(HttpTimeoutException.class)
 				.untilAsserted(() -> {
-					HttpResponse<String> answer = append(port);
+					HttpResponse<String> answer = append(port, Duration.ofSeconds(2));
 					assertThat(answer.statusCode()).isEqualTo(503);
 					assertThat(answer.headers().firstValue("Retry-After")).hasValue("2");
 					assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
@@ -87,9 +87,9 @@ class OmniPaxosProblemAdviceTests {
 		}
 	}
 
-	private static HttpResponse<String> append(int port) throws IOException, InterruptedException {
+	private static HttpResponse<String> append(int port, Duration patience) throws IOException, InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/words".formatted(port)))
-			.timeout(Duration.ofSeconds(2))
+			.timeout(patience)
 			.POST(BodyPublishers.ofString("hello"))
 			.build();
 		return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
@@ -107,7 +107,8 @@ class OmniPaxosProblemAdviceTests {
 					"omnipaxos.election-timeout=100ms", //
 					"omnipaxos.requests.refuse-without-quorum=true", //
 					"omnipaxos.transport.port=" + FreePorts.take(), //
-					"omnipaxos.peer-address=http://127.0.0.1:{pid}")
+					"omnipaxos.peers.2=http://127.0.0.1:" + FreePorts.take(), //
+					"omnipaxos.peers.3=http://127.0.0.1:" + FreePorts.take())
 			.run(more);
 	}
 
@@ -120,7 +121,7 @@ class OmniPaxosProblemAdviceTests {
 		try (ConfigurableApplicationContext node = start(WebApplicationType.SERVLET, port,
 				"--omnipaxos.requests.refuse-without-quorum=false", "--spring.mvc.async.request-timeout=100ms",
 				"--spring.mvc.problemdetails.enabled=" + details)) {
-			HttpResponse<String> answer = append(port);
+			HttpResponse<String> answer = append(port, Duration.ofMinutes(1));
 			assertThat(node.isActive()).isTrue();
 			assertThat(answer.statusCode()).isEqualTo(503);
 			assertThat(JsonPath.<String>read(answer.body(), "$.reason")).isEqualTo("timed-out");

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 import com.jayway.jsonpath.JsonPath;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -167,9 +168,8 @@ class DurableWorkEndpointTests {
 			work.retry("closed").join();
 			return JsonPath.<Map<String, ?>>read(get("closed"), "$.works").containsKey("STUCK");
 		});
-		assertThat(
-				application.getBean(MeterRegistry.class).get("omnipaxos.works").tag("state", "stuck").gauge().value())
-			.isEqualTo(1);
+		Gauge stuck = application.getBean(MeterRegistry.class).get("omnipaxos.works").tag("state", "stuck").gauge();
+		Awaitility.await().until(() -> stuck.value() == 1);
 	}
 
 	@ParameterizedTest

@@ -22,6 +22,8 @@ import io.omnipaxos.node.state.SetClock;
 /** An application on several nodes, each with a clock and a database. */
 final class HistoryCluster implements AutoCloseable {
 
+	private static final Duration LEASE = Duration.ofSeconds(2);
+
 	final LocalNetwork network = new LocalNetwork();
 
 	private final String name;
@@ -87,10 +89,8 @@ final class HistoryCluster implements AutoCloseable {
 			.log(ProjectingApplication.ORDERS)
 			.log(ClusterLocks.log())
 			.build();
-		this.applications.set(index,
-				new ProjectingApplication(node, Seats.TYPE.on(node, clock),
-						() -> SetClockLocks.on(node, ProjectingApplication.LEASE, clock),
-						this.databases.get(index).database(), this.beans));
+		this.applications.set(index, new ProjectingApplication(node, Seats.TYPE.on(node, clock),
+				() -> SetClockLocks.on(node, LEASE, clock), this.databases.get(index).database(), this.beans));
 		node.start();
 	}
 

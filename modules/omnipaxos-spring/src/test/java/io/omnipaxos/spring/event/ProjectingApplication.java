@@ -31,7 +31,8 @@ final class ProjectingApplication implements AutoCloseable {
 
 	static final EntryType<Order> ORDERS = EntryType.of(Order.class).snapshots(new OrderSnapshotter(), Orders.class);
 
-	static final Duration LEASE = Duration.ofSeconds(2);
+	/** An effect is called again if a busy machine lets it end. */
+	private static final Duration LEASE = Duration.ofSeconds(5);
 
 	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 

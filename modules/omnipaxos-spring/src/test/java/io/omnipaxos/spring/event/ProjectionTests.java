@@ -101,7 +101,7 @@ class ProjectionTests {
 		try (ProjectingApplication application = start(Careful.class)) {
 			awaitCustomers("Ann", "Bob");
 			assertThat(this.tables.queryForList("SELECT * FROM omnipaxos_skipped_event")).hasSize(1);
-			assertThat(statusOf(application, "careful").condition()).isEqualTo(Condition.FOLLOWING);
+			Awaitility.await().until(() -> statusOf(application, "careful").condition() == Condition.FOLLOWING);
 		}
 	}
 

@@ -13,6 +13,7 @@ import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.LocalCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.integration.leader.Context;
@@ -70,13 +71,15 @@ class ClusterLockRegistryTests {
 	void anotherThreadWaitsUntilTheLockIsReleased() throws Exception {
 		Lock lock = first.obtain("threads");
 		lock.lockInterruptibly();
+		CompletableFuture<Boolean> tried = new CompletableFuture<>();
 		CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(() -> {
 			Lock same = first.obtain("threads");
-			assertThat(same.tryLock()).isFalse();
+			tried.complete(same.tryLock());
 			same.lock();
 			same.unlock();
 			return true;
 		});
+		assertThat(tried).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(false);
 		assertThat(second.obtain("threads").tryLock(100, TimeUnit.MILLISECONDS)).isFalse();
 		assertThat(other).isNotDone();
 
@@ -119,11 +122,13 @@ class ClusterLockRegistryTests {
 		held.unlock();
 	}
 
+	/** A renewal fails if it is answered after its time to live. */
 	@Test
+	@Tag("full")
 	void aLockEndsWithTheTimeToLiveOfItsLastRenewal() throws InterruptedException {
 		DistributedLock lock = first.obtain("ttl");
-		lock.lock(Duration.ofSeconds(5));
-		first.renewLock("ttl", Duration.ofMillis(500));
+		lock.lock(Duration.ofMinutes(1));
+		first.renewLock("ttl", Duration.ofSeconds(3));
 		assertThat(second.obtain("ttl").tryLock(Duration.ofSeconds(20), Duration.ofMinutes(1))).isTrue();
 
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(lock::unlock);

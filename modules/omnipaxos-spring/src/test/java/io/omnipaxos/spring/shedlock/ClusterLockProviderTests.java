@@ -37,6 +37,8 @@ class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegration
 		second = new ClusterLockProvider(ClusterLocks.on(cluster.node(1)));
 		cutOff = new ClusterLockProvider(ClusterLocks.on(cluster.node(2)), Duration.ofMillis(200));
 		cluster.start();
+		// ShedLock's leases are too short for the first election.
+		first.lock(lockConfig("first")).orElseThrow().unlock();
 	}
 
 	@AfterAll
@@ -74,22 +76,34 @@ class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegration
 	@Override
 	@Test
 	public void shouldTimeout() {
-		first.lock(lockConfig(this.LOCK_NAME1, Duration.ofSeconds(1), Duration.ZERO)).orElseThrow();
+		lockForASecond();
 
 		assertUnlockedWithin(Duration.ofSeconds(5), this.LOCK_NAME1);
 	}
 
-	/** ShedLock only gives a tenth of a second, and a busy cluster takes longer. */
+	/** A lock that has ended before its answer arrives is not granted. */
+	private SimpleLock lockForASecond() {
+		return await()
+			.until(() -> first.lock(lockConfig(this.LOCK_NAME1, Duration.ofSeconds(1), Duration.ZERO)),
+					Optional::isPresent)
+			.orElseThrow();
+	}
+
+	/** ShedLock's own test asks once, a few milliseconds after the time has ended. */
 	@Override
 	@Test
-	public void shouldLockAtLeastFor() throws InterruptedException {
-		doTestShouldLockAtLeastFor(2000);
+	public void shouldLockAtLeastFor() {
+		long start = System.nanoTime();
+		first.lock(lockConfig(this.LOCK_NAME1, Duration.ofMinutes(5), LOCK_AT_LEAST_FOR)).orElseThrow().unlock();
+		assertUnlockedWithin(Duration.ofMinutes(1), this.LOCK_NAME1);
+		// The cluster counts whole milliseconds.
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(LOCK_AT_LEAST_FOR.minusMillis(2));
 	}
 
 	@Override
 	@Test
 	public void shouldNotBeAbleToExtendExpiredLock() {
-		SimpleLock lock = first.lock(lockConfig(this.LOCK_NAME1, Duration.ofSeconds(1), Duration.ZERO)).orElseThrow();
+		SimpleLock lock = lockForASecond();
 		assertUnlockedWithin(Duration.ofSeconds(5), this.LOCK_NAME1);
 
 		assertThat(lock.extend(Duration.ofSeconds(10), Duration.ZERO)).isEmpty();
