@@ -51,7 +51,7 @@ final class KilledProcess {
 			.log(ClusterLocks.log())
 			.log(WorkRunner.log())
 			.build();
-		WorkRunner runner = new WorkRunner(node, ClusterLocks.on(node, Duration.ofMillis(300)));
+		WorkRunner runner = new WorkRunner(node, ClusterLocks.on(node, Duration.ofHours(1)));
 		Path calls = directory.resolve("calls");
 		new OwnRelease(next ? new NextRelease(calls) : new FirstRelease(calls)).addTo(runner);
 		node.start();
@@ -97,6 +97,10 @@ final class KilledProcess {
 		int run(Integer work, Steps steps) {
 			int sum = 0;
 			for (int i = 0; i < STEPS; i++) {
+				if (i == STEPS - 1) {
+					// So a step is left, however late the process is killed.
+					steps.await("finish", Boolean.class);
+				}
 				String step = "step-" + i;
 				sum += steps.run(step, int.class, (key) -> call(this.calls, work, step, key));
 				steps.sleep("pause-" + i, Duration.ofMillis(20));

@@ -65,6 +65,7 @@ class KilledProcessTests {
 	private static Set<String> finish(Path directory) throws IOException {
 		WorkRunner runner = KilledProcess.start(directory, false);
 		for (int i = 0; i < KilledProcess.WORKS; i++) {
+			WorkCluster.answer(runner.work().answer("work-" + i, "finish", true));
 			assertThat(runner.work().result("work-" + i, int.class).orTimeout(60, TimeUnit.SECONDS).join())
 				.isEqualTo(KilledProcess.STEPS);
 		}
