@@ -91,6 +91,9 @@ final class FaultyCluster implements AutoCloseable {
 		for (long pid = 1; pid <= 3; pid++) {
 			start(pid);
 		}
+		for (long pid = 1; pid <= 3; pid++) {
+			node(pid).logs().forEach(TestCluster::awaitBegun);
+		}
 	}
 
 	void stop(long pid) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.Role;
@@ -66,6 +67,9 @@ class LogsGoOnTogetherTests {
 			start(pid, ORDERS, STOCK);
 		}
 		resultOf(log(1, ORDERS).append("before"));
+		if (!this.leaderless) {
+			LongStream.of(1, 2, 3).forEach((pid) -> TestCluster.awaitBegun(log(pid, STOCK)));
+		}
 	}
 
 	@AfterEach

@@ -179,6 +179,16 @@ public final class TestCluster implements AutoCloseable {
 			.get(0);
 	}
 
+	/**
+	 * Waits until a log has adopted that of a leader. Before that, a change of the
+	 * members takes further configurations.
+	 */
+	static void awaitBegun(ReplicatedLog<?> log) {
+		Awaitility.await()
+			.pollInterval(Duration.ofMillis(5))
+			.until(() -> !log.status().acceptedRound().equals(Ballot.NONE));
+	}
+
 	public NodeId leader() {
 		return leaderAmong(List.copyOf(this.nodes.keySet()));
 	}
