@@ -24,7 +24,7 @@ groups:
 
       - alert: OmniPaxosNodeUnhealthy
         # A node without a vote may be meant to have none, and a new log waits during an upgrade.
-        expr: omnipaxos_reason{code!~"storage-failed|log-failed|history-lost|no-vote|new-log"} == 1
+        expr: omnipaxos_reason{code!~"storage-failed|log-failed|log-diverged|history-lost|no-vote|new-log"} == 1
         for: 1m
         labels:
           severity: warning
@@ -33,7 +33,7 @@ groups:
           description: "One more failure may stop a cluster of three. See the code in docs/troubleshooting.md."
 
       - alert: OmniPaxosReplicaFailed
-        expr: omnipaxos_reason{code=~"storage-failed|log-failed|history-lost"} == 1
+        expr: omnipaxos_reason{code=~"storage-failed|log-failed|log-diverged|history-lost"} == 1
         labels:
           severity: critical
         annotations:

@@ -10,7 +10,9 @@ import io.omnipaxos.core.internal.compaction.ReadingHere;
 import io.omnipaxos.core.internal.delivery.Delivery;
 import io.omnipaxos.core.internal.dispatch.Epoch;
 import io.omnipaxos.core.internal.dispatch.Epoch.Lasting;
+import io.omnipaxos.core.internal.dispatch.SameBranch;
 import io.omnipaxos.core.internal.log.ConfigurationCheck;
+import io.omnipaxos.core.internal.log.Fork;
 import io.omnipaxos.core.internal.log.ReplicaLog;
 import io.omnipaxos.core.internal.reads.ReadBarriers;
 import io.omnipaxos.core.internal.replica.CallOrder;
@@ -115,7 +117,7 @@ public final class OmniPaxos {
 		ReplicaLog log = new ReplicaLog(storage, stored, present);
 		ConfigurationCheck.mayGoOn(stored, log, present, server);
 		long session = log.ballots().startSession(stored.session() + 1);
-		outbox.speaksOf(log::identity);
+		outbox.speaksOf(log::identity, log::sessions);
 		this.local = new LocalReplica(present, server, storageId, log, outbox);
 		this.local.knows(cluster);
 		this.proposals = new Proposals(this.local, session);
@@ -123,7 +125,8 @@ public final class OmniPaxos {
 		this.delivery = new Delivery(this.local, this.proposals, this.barriers);
 		this.source = new DecidedSource(this.local);
 		this.compactor = new Compactor(this.local, this.delivery, snapshots, here);
-		this.lasting = new Lasting(session, this.proposals, this.barriers, this.delivery, this.source, this.compactor);
+		this.lasting = new Lasting(session, this.proposals, this.barriers, this.delivery, this.source, this.compactor,
+				new SameBranch(this.local));
 		this.epoch = Epoch.first(this.local, this.lasting);
 		if (!present.isSameAs(cluster)) {
 			this.local.tellMembers();
@@ -158,6 +161,8 @@ public final class OmniPaxos {
 	 * those of another log, are ignored and reported by a {@link Notice.MessageRefused}.
 	 * Nodes outside the configuration, or in another one, may still fetch decided
 	 * entries.
+	 * @throws LogDivergedException if the sender's log was continued alone, without
+	 * entries that this replica has decided. It must not be used any more
 	 */
 	public void onMessage(Envelope envelope) {
 		this.callOrder.input();
@@ -252,19 +257,28 @@ public final class OmniPaxos {
 	/**
 	 * Continues the log with this node alone, because the majority of the present nodes
 	 * is lost permanently. All accepted entries become decided, as they may have been
-	 * decided before. What the lost nodes had decided after these is missing. If one of
-	 * them returns, the log may have two continuations.
+	 * decided before. What the lost nodes had decided after these is missing. A replica
+	 * that has decided more than this one stops with a {@link LogDivergedException} when
+	 * it meets the continued log.
 	 * @param next next configuration with this node only. Its id has to be higher than
 	 * that of any configuration that was proposed
+	 * @param millis current time. If two nodes continue alone, the earlier one stops
 	 * @throws IllegalArgumentException if the id is not higher, or there are other nodes
 	 */
-	public void continueAlone(Membership next) {
+	public void continueAlone(Membership next, long millis) {
 		this.callOrder.input();
 		checkFollows(next.configuration());
 		if (!next.configuration().nodes().equals(List.of(this.local.self()))) {
 			throw new IllegalArgumentException("%s has other nodes than %s".formatted(next, this.local.self()));
 		}
-		this.local.peers().stream().findFirst().ifPresent((lost) -> this.local.log().decideAll(lost, next));
+		if (!this.local.peers().isEmpty()) {
+			this.local.log().decideAll(Fork.of(this.local.self(), this.local.log(), millis), next);
+		}
+	}
+
+	/** Same as {@link #continueAlone(Membership, long)}, for an owner without a clock. */
+	public void continueAlone(Membership next) {
+		continueAlone(next, 0);
 	}
 
 	/**
@@ -460,6 +474,7 @@ public final class OmniPaxos {
 	 */
 	public void reconnected(NodeId peer) {
 		this.callOrder.input();
+		this.lasting.branch().warn(peer);
 		this.epoch.peers().hasConnection(peer, true);
 		this.epoch.heartbeats().election().reconnected(peer);
 		this.epoch.sequencePaxos().role().reconnected(peer);
@@ -575,6 +590,7 @@ public final class OmniPaxos {
 		this.delivery.hasLeft();
 		this.local.tellMembers();
 		this.epoch = this.epoch.next(this.lasting, leader, nodes);
+		nodes.forEach(this.lasting.branch()::warn);
 	}
 
 	/** Returns whether {@link #drain()} would return any effects. */

@@ -284,11 +284,10 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	/**
 	 * Continues the cluster with this node as its only voter, after the majority of the
 	 * voters is lost permanently. Call it on one node only, and only if no lost voter can
-	 * return: what they had decided after this node's last entry is missing then. Stop
-	 * all other nodes first that have a log without a majority, also those without a
-	 * vote: they could keep different entries. New nodes can be
-	 * {@linkplain #changeMembers added} afterwards. Only for logs in memory.
-	 * {@linkplain #missingLogs() Missing logs} keep waiting.
+	 * return: what they had decided after this node's last entry is missing then. A node
+	 * that has decided more of a log stops that log when it meets the continued one, and
+	 * has to be restarted. New nodes can be {@linkplain #changeMembers added} afterwards.
+	 * Only for logs in memory. {@linkplain #missingLogs() Missing logs} keep waiting.
 	 * @return future of the new configuration, once each log has decided something there;
 	 * fails with {@link IllegalStateException}, with the reason, if the cluster has a
 	 * majority, the logs are not in memory, or another node has more entries

@@ -152,4 +152,26 @@ public sealed interface CatchUpMessage extends Message {
 
 	}
 
+	/**
+	 * One of the other messages, from a log that was continued alone. On the wire, it is
+	 * that message with one more field, which earlier releases ignore.
+	 *
+	 * @param forks ids of the stop-signs with which nodes have continued alone
+	 * @param message the other message
+	 */
+	record Forked(SessionTable forks, CatchUpMessage message) implements CatchUpMessage {
+
+		public Forked {
+			if (message instanceof Forked) {
+				throw new IllegalArgumentException("A message names its forks once");
+			}
+		}
+
+		@Override
+		public void describe(Fields to) {
+			this.message.describe(to.sessions("forks", this.forks));
+		}
+
+	}
+
 }

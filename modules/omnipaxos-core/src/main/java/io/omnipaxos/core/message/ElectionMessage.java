@@ -1,6 +1,7 @@
 package io.omnipaxos.core.message;
 
 import io.omnipaxos.core.model.Ballot;
+import io.omnipaxos.core.model.SessionTable;
 
 /**
  * Ballot Leader Election: which nodes are connected, and which leader each of them
@@ -69,6 +70,20 @@ public sealed interface ElectionMessage extends Message {
 				.ballot("leader", this.leader)
 				.flag("happy", this.happy)
 				.number("decidedIndex", this.decidedIndex);
+		}
+
+	}
+
+	/**
+	 * Warns a node that the log was continued alone. Earlier releases skip this message.
+	 *
+	 * @param forks ids of the stop-signs with which nodes have continued alone
+	 */
+	record Forks(SessionTable forks) implements ElectionMessage {
+
+		@Override
+		public void describe(Fields to) {
+			to.sessions("forks", this.forks);
 		}
 
 	}

@@ -42,7 +42,7 @@ final class MessageFields {
 			case "entries" -> this.entries = in.entries();
 			case "snapshot" -> this.values.put(name, in.snapshotId());
 			case "storage" -> this.values.put(name, in.text(StorageFactory.MAX_ID_LENGTH));
-			case "sessions" -> this.values.put(name, in.sessions());
+			case "sessions", "forks" -> this.values.put(name, in.sessions());
 			case "lineage" -> this.values.put(name, in.lineage());
 			case "data" -> {
 				Payload data = in.bytes();

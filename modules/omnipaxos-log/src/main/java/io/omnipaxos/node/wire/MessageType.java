@@ -10,12 +10,15 @@ import io.omnipaxos.core.message.AcceptMessage.AcceptSync;
 import io.omnipaxos.core.message.AcceptMessage.Accepted;
 import io.omnipaxos.core.message.AcceptMessage.CatchUp;
 import io.omnipaxos.core.message.AcceptMessage.HandOver;
+import io.omnipaxos.core.message.CatchUpMessage;
 import io.omnipaxos.core.message.CatchUpMessage.DecidedPiece;
 import io.omnipaxos.core.message.CatchUpMessage.FetchDecided;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CatchUpMessage.NotAvailable;
 import io.omnipaxos.core.message.CatchUpMessage.SnapshotPiece;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.CompactionMessage.TrimLog;
+import io.omnipaxos.core.message.ElectionMessage.Forks;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Message;
@@ -52,6 +55,7 @@ record MessageType(Class<? extends Message> type, Reader reader) {
 			new MessageType(HeartbeatReply.class,
 					(in) -> new HeartbeatReply(in.number("session"), in.number("round"), in.ballot("ballot"),
 							in.ballot("leader"), in.flag("happy"), in.number("decidedIndex"))),
+			new MessageType(Forks.class, (in) -> new Forks(in.sessions("forks"))),
 			new MessageType(Prepare.class, (in) -> new Prepare(in.ballot("ballot"), in.position("position"))),
 			new MessageType(Promise.class,
 					(in) -> new Promise(in.ballot("ballot"), in.position("position"), in.optionalFlag("replaced"))),
@@ -105,9 +109,12 @@ record MessageType(Class<? extends Message> type, Reader reader) {
 
 	/**
 	 * Returns the name of a message on the wire. The leader of an earlier release has to
-	 * answer a follower's request, too.
+	 * answer a follower's request, too, and its nodes have to fetch a log with forks.
 	 */
 	static String nameOf(Message message) {
+		if (message instanceof Forked forked) {
+			return nameOf(forked.message());
+		}
 		return ((message instanceof FollowerBarrierRequest) ? BarrierRequest.class : message.getClass())
 			.getSimpleName();
 	}
@@ -118,7 +125,10 @@ record MessageType(Class<? extends Message> type, Reader reader) {
 	}
 
 	Message read(ValueReader in) throws FrameException {
-		return this.reader.read(MessageFields.read(in));
+		MessageFields fields = MessageFields.read(in);
+		Message message = this.reader.read(fields);
+		return (message instanceof CatchUpMessage catchUp && fields.has("forks"))
+				? new Forked(fields.sessions("forks"), catchUp) : message;
 	}
 
 	@FunctionalInterface

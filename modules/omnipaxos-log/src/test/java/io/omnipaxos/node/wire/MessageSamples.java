@@ -12,10 +12,12 @@ import io.omnipaxos.core.message.AcceptMessage.CatchUp;
 import io.omnipaxos.core.message.AcceptMessage.HandOver;
 import io.omnipaxos.core.message.CatchUpMessage.DecidedPiece;
 import io.omnipaxos.core.message.CatchUpMessage.FetchDecided;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CatchUpMessage.NotAvailable;
 import io.omnipaxos.core.message.CatchUpMessage.SnapshotPiece;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.CompactionMessage.TrimLog;
+import io.omnipaxos.core.message.ElectionMessage.Forks;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Envelope;
@@ -121,7 +123,7 @@ final class MessageSamples {
 	private static List<Message> election() {
 		return List.of(new HeartbeatRequest(3, 99), new HeartbeatRequest(3, 99, "s".repeat(255)),
 				new HeartbeatRequest(3, 99, "disk", 0), new HeartbeatReply(3, 99, BALLOT, HIGHEST, true, 12),
-				new HeartbeatReply(0, 0, Ballot.NONE, Ballot.NONE, false, 0));
+				new HeartbeatReply(0, 0, Ballot.NONE, Ballot.NONE, false, 0), new Forks(SESSIONS));
 	}
 
 	private static List<Message> prepare() {
@@ -144,7 +146,8 @@ final class MessageSamples {
 						SESSIONS),
 				new SnapshotPiece(BALLOT, 5, SNAPSHOT, 10, 0, Payload.EMPTY, SESSIONS, LINEAGE),
 				new SnapshotPiece(BALLOT, 5, SNAPSHOT, 10, 0, Payload.EMPTY, SESSIONS, GONE_ON, 3),
-				new NotAvailable(5, 90));
+				new NotAvailable(5, 90), new Forked(SESSIONS, new FetchDecided(5, null, 0, SessionTable.EMPTY)),
+				new Forked(SESSIONS, new DecidedPiece(BALLOT, 5, entries(), 90)));
 	}
 
 	private static List<Message> others() {

@@ -4,6 +4,7 @@ import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
+import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.node.internal.shared.HistoryLostException;
 import io.omnipaxos.node.state.StateStatus.Condition;
@@ -23,6 +24,9 @@ public enum HealthCode {
 
 	/** The log has stopped on this node after an unexpected error. */
 	LOG_FAILED(Status.DOWN, "This node has stopped the log after an unexpected error: %s"),
+
+	/** The log has stopped on this node, as another has continued alone with less. */
+	LOG_DIVERGED(Status.DOWN, "%s"),
 
 	/** The disk or database does not answer. */
 	STORAGE_STALLED(Status.DOWN, "The storage has not completed a write for %s ms"),
@@ -129,6 +133,9 @@ public enum HealthCode {
 	public static HealthCode of(Throwable failure) {
 		if (failure instanceof HistoryLostException) {
 			return HISTORY_LOST;
+		}
+		if (failure instanceof LogDivergedException) {
+			return LOG_DIVERGED;
 		}
 		return (failure instanceof StorageException) ? STORAGE_FAILED : LOG_FAILED;
 	}

@@ -246,10 +246,9 @@ public final class NodeHealth {
 	private HealthReason withWayOut(ReplicatedLog<?> log, HealthReason reason) {
 		if (this.node.canContinueAlone()) {
 			return reason.and("If the others are lost permanently, it can continue alone, without their last writes."
-					+ " If several remain, choose the one with most decided entries. First stop all other nodes that"
-					+ " have entries of this log, also those without a vote. Keep nodes without this log running. Then"
-					+ " POST {\"alone\": true} to /actuator/omnipaxos, on this machine or with the header"
-					+ " OmniPaxos-Secret");
+					+ " If several remain, choose the one with most decided entries: a node that has more stops the"
+					+ " log, and needs a restart. POST {\"alone\": true} to /actuator/omnipaxos, on this machine or"
+					+ " with the header OmniPaxos-Secret");
 		}
 		List<NodeId> ahead = this.node.nodesAhead();
 		return ahead.isEmpty() ? withPeersWithout(log, reason)

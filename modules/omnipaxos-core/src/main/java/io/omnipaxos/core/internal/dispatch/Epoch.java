@@ -25,11 +25,16 @@ import io.omnipaxos.core.internal.replication.RoleState;
 import io.omnipaxos.core.internal.replication.SequencePaxos;
 import io.omnipaxos.core.message.AcceptMessage.AcceptDecide;
 import io.omnipaxos.core.message.AcceptMessage.Accepted;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
+import io.omnipaxos.core.message.ElectionMessage.Forks;
+import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.Message;
 import io.omnipaxos.core.message.ReadMessage;
 import io.omnipaxos.core.model.Ballot;
+import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.SessionTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +52,8 @@ public final class Epoch {
 
 	private final SameLog sameLog;
 
+	private final SameBranch branch;
+
 	private final Heartbeats heartbeats;
 
 	private final MessageAdmission admission;
@@ -61,6 +68,7 @@ public final class Epoch {
 		this.fetcher = new Fetcher(local, peers, lasting.delivery());
 		this.sequencePaxos = new SequencePaxos(local, this.fetcher, lasting.proposals(), lasting.barriers(), leader);
 		this.sameLog = new SameLog(local, peers, this.sequencePaxos);
+		this.branch = lasting.branch();
 		this.heartbeats = new Heartbeats(local, peers, new BallotLeaderElection(local, lasting.session()), this.fetcher,
 				this.sequencePaxos);
 		this.admission = new MessageAdmission(local);
@@ -188,12 +196,38 @@ public final class Epoch {
 	}
 
 	public void onMessage(Envelope envelope) {
+		if (envelope.message() instanceof Forked forked) {
+			onForks(envelope, forked.forks(), () -> route(new Envelope(envelope.from(), envelope.to(),
+					envelope.configurationId(), envelope.log(), forked.message())));
+		}
+		else if (envelope.message() instanceof Forks warning) {
+			onForks(envelope, warning.forks(), () -> route(envelope));
+		}
+		else {
+			route(envelope);
+		}
+	}
+
+	/** The forks of another log say nothing about this one. */
+	private void onForks(Envelope envelope, SessionTable forks, Runnable handling) {
+		if (Lineage.differ(envelope.log(), this.local.log().identity())) {
+			handling.run();
+		}
+		else {
+			this.branch.onMessage(envelope.from(), forks, handling);
+		}
+	}
+
+	private void route(Envelope envelope) {
 		boolean peer = this.peers.contains(envelope.from());
 		// Checked in every configuration, as the storage may belong to another cluster.
 		if (peer && !this.sameLog.isMeant(envelope)) {
 			return;
 		}
 		if (!peer || envelope.configurationId() != this.local.cluster().configurationId()) {
+			if (envelope.message() instanceof HeartbeatRequest) {
+				this.branch.warn(envelope.from());
+			}
 			this.nonMembers.onMessage(envelope);
 		}
 		else if (this.admission.admits(envelope)) {
@@ -247,9 +281,10 @@ public final class Epoch {
 	 * @param delivery notifications of decided entries
 	 * @param source answers to nodes that lag behind
 	 * @param compactor trims and snapshots
+	 * @param branch comparison with logs that were continued alone
 	 */
 	public record Lasting(long session, Proposals proposals, ReadBarriers barriers, Delivery delivery,
-			DecidedSource source, Compactor compactor) {
+			DecidedSource source, Compactor compactor, SameBranch branch) {
 	}
 
 }

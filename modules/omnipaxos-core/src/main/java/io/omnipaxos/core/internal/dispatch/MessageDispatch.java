@@ -27,6 +27,7 @@ import io.omnipaxos.core.message.CatchUpMessage.NotAvailable;
 import io.omnipaxos.core.message.CatchUpMessage.SnapshotPiece;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.CompactionMessage.TrimLog;
+import io.omnipaxos.core.message.ElectionMessage.Forks;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Message;
@@ -74,6 +75,9 @@ public final class MessageDispatch {
 		on(HeartbeatRequest.class, heartbeats::onRequest);
 		on(HeartbeatReply.class, heartbeats::onReply);
 		on(NotAccepted.class, heartbeats.election()::onNotAccepted);
+		// They were compared before.
+		on(Forks.class, (from, forks) -> {
+		});
 	}
 
 	private void forPreparing() {

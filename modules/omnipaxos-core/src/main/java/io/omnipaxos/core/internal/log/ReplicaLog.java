@@ -377,14 +377,11 @@ public final class ReplicaLog {
 	/**
 	 * Decides all accepted entries, and after them that the log continues with other
 	 * members.
-	 * @param proposer node that makes no proposals any more, for the id of the stop-sign
 	 */
-	public void decideAll(NodeId proposer, Membership next) {
+	public void decideAll(Fork fork, Membership next) {
 		beginIfEmpty();
 		decide(accepted());
-		ProposalId last = sessions().of(proposer);
-		append(new Entry.StopSign(new ProposalId(proposer, (last != null) ? last.session() + 1 : 1, 1), next,
-				Payload.EMPTY));
+		append(new Entry.StopSign(fork.id(), next, Payload.EMPTY));
 		decide(accepted());
 	}
 

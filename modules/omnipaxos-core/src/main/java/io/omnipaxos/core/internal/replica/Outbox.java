@@ -11,10 +11,14 @@ import io.omnipaxos.core.Effects;
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.PieceReading;
 import io.omnipaxos.core.SnapshotTask;
+import io.omnipaxos.core.internal.log.Fork;
+import io.omnipaxos.core.message.CatchUpMessage;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.Message;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.StorageOp;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +38,8 @@ public final class Outbox {
 
 	private LongSupplier log = () -> 0;
 
+	private Supplier<SessionTable> sessions = () -> SessionTable.EMPTY;
+
 	private List<Envelope> messages = new ArrayList<>();
 
 	private List<Notice> notices = new ArrayList<>();
@@ -49,9 +55,10 @@ public final class Outbox {
 		this.configurationId = cluster.configurationId();
 	}
 
-	/** Sets the source of the log identity that this node's messages contain. */
-	public void speaksOf(LongSupplier identity) {
+	/** Sets the sources of the identity and the forks that this node's messages name. */
+	public void speaksOf(LongSupplier identity, Supplier<SessionTable> decided) {
 		this.log = identity;
+		this.sessions = decided;
 	}
 
 	/** Uses the next configuration for this node's messages. */
@@ -61,7 +68,7 @@ public final class Outbox {
 
 	/** Sends a message that need not wait for the write. */
 	public void send(NodeId to, Message message) {
-		this.messages.add(envelope(to, this.log.getAsLong(), message));
+		this.messages.add(envelope(to, this.log.getAsLong(), this.sessions.get(), message));
 	}
 
 	/**
@@ -73,8 +80,9 @@ public final class Outbox {
 			this.readings = new ArrayList<>(FEW);
 		}
 		long now = this.log.getAsLong();
-		this.readings.add(new PieceReading(to,
-				(source) -> Optional.ofNullable(piece.apply(source)).map((message) -> envelope(to, now, message))));
+		SessionTable decided = this.sessions.get();
+		this.readings.add(new PieceReading(to, (source) -> Optional.ofNullable(piece.apply(source))
+			.map((message) -> envelope(to, now, decided, message))));
 	}
 
 	/** Requests a snapshot from the owner. */
@@ -82,8 +90,13 @@ public final class Outbox {
 		this.snapshot = task;
 	}
 
-	private Envelope envelope(NodeId to, long holds, Message message) {
-		return new Envelope(this.self, to, this.configurationId, holds, message);
+	private Envelope envelope(NodeId to, long holds, SessionTable decided, Message message) {
+		return new Envelope(this.self, to, this.configurationId, holds,
+				(message instanceof CatchUpMessage catchUp) ? withForks(catchUp, Fork.in(decided)) : message);
+	}
+
+	private static Message withForks(CatchUpMessage message, List<Fork> forks) {
+		return forks.isEmpty() ? message : new Forked(Fork.table(forks), message);
 	}
 
 	/** Sends a message once the write is durable, unless the result is {@code null}. */

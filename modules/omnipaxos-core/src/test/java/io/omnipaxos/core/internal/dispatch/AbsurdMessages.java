@@ -16,10 +16,12 @@ import io.omnipaxos.core.message.AcceptMessage.CatchUp;
 import io.omnipaxos.core.message.AcceptMessage.HandOver;
 import io.omnipaxos.core.message.CatchUpMessage.DecidedPiece;
 import io.omnipaxos.core.message.CatchUpMessage.FetchDecided;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CatchUpMessage.NotAvailable;
 import io.omnipaxos.core.message.CatchUpMessage.SnapshotPiece;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.CompactionMessage.TrimLog;
+import io.omnipaxos.core.message.ElectionMessage.Forks;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Envelope;
@@ -83,7 +85,8 @@ final class AbsurdMessages {
 			() -> new FollowerBarrierRequest(ballot(), new BarrierRequest(session(), number())),
 			() -> new ReadAck(ballot(), number()), () -> new TrimLog(ballot(), index()),
 			() -> new TakeSnapshot(index()), () -> new Question(number(), "topic", payload()),
-			() -> new Answer(number(), payload()));
+			() -> new Answer(number(), payload()), () -> new Forks(SessionTable.EMPTY),
+			() -> new Forked(SessionTable.EMPTY, new DecidedPiece(ballot(), index(), entries(), index())));
 
 	AbsurdMessages(SplittableRandom random, OmniPaxos replica) {
 		this.random = random;

@@ -130,7 +130,7 @@ final class Obstacles {
 					+ " cluster '%s' is founded. Start more instances, or remove the addresses of those that have ended")
 				.formatted(others, this.discovery, this.cluster);
 			case FOR_VOTERS -> ("Cluster '%s' has lost the majority of its voters, and this instance waits for them."
-					+ " If they are lost permanently, stop all instances that have the log but one."
+					+ " If they are lost permanently, choose the instance with most decided entries."
 					+ " Let that one continue alone: POST {\"alone\":"
 					+ " true} to its /actuator/omnipaxos. Or stop all instances, to start with an empty log")
 				.formatted(this.cluster);

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.TakeOver;
@@ -182,8 +183,13 @@ public final class ReplicaEvents {
 					+ " log is consistent", this.log, cause);
 			return;
 		}
-		logger.error("Log {}: this node's replica has failed and stopped. The stored log is consistent. Fix the"
-				+ " cause, and restart the node", this.log, cause);
+		if (cause instanceof LogDivergedException) {
+			logger.error("Log {}: {}", this.log, cause.getMessage());
+		}
+		else {
+			logger.error("Log {}: this node's replica has failed and stopped. The stored log is consistent. Fix the"
+					+ " cause, and restart the node", this.log, cause);
+		}
 		tellListeners((listener) -> listener.replicaFailed(this.log, cause));
 	}
 

@@ -1,9 +1,14 @@
 package io.omnipaxos.node.internal.members;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.ReplicaStatus;
@@ -14,8 +19,8 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
-import io.omnipaxos.node.internal.members.Survey.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,12 +53,13 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 		List<Replica> missing = replicas.stream().filter(this::mayBeMissing).toList();
 		missing.forEach((replica) -> this.context.known().presume(replica.view().log()));
 		replicas.removeAll(missing);
+		long now = System.currentTimeMillis();
 		for (Replica replica : replicas) {
 			if (hasMajority(replica.view().status())) {
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
-				replica.command((core) -> core.continueAlone(next));
+				replica.command((core) -> core.continueAlone(next, now));
 			}
 		}
 		return CompletableFuture.allOf(
@@ -106,41 +112,48 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 					.formatted(this.context.names(ahead).get(0));
 	}
 
-	/** Returns the connected nodes that are further in a log without a majority. */
+	/**
+	 * Returns the connected nodes that are ahead in a log without a majority, and behind
+	 * in none: two nodes that each lack something must not both wait for the other.
+	 */
 	List<NodeId> nodesAhead() {
-		Stream<NodeId> voters = statuses().filter((log) -> !hasMajority(log)).flatMap(LoneNode::peersAhead);
-		// The peers of a log are only its voters, and those may be outdated.
-		Stream<NodeId> others = this.context.survey()
-			.answers()
-			.entrySet()
-			.stream()
-			.filter((one) -> this.automatic && this.context.isConnected(one.getKey()) && isAhead(one.getValue()))
-			.map(Map.Entry::getKey);
-		return Stream.concat(voters, others).distinct().toList();
+		Map<NodeId, Set<Progress>> others = new TreeMap<>();
+		for (Replica replica : this.context.replicas()) {
+			if (!hasMajority(replica.view().status())) {
+				progressOfOthers(replica.view())
+					.forEach((node, progress) -> others.computeIfAbsent(node, (first) -> EnumSet.noneOf(Progress.class))
+						.add(progress));
+			}
+		}
+		others.values().removeIf((logs) -> !logs.contains(Progress.AHEAD) || logs.contains(Progress.BEHIND));
+		return List.copyOf(others.keySet());
 	}
 
-	/** Two nodes that each lack something must not both wait for the other. */
-	private boolean isAhead(Answer other) {
-		List<Integer> orders = this.context.replicas()
+	/**
+	 * A log only knows the nodes of its configuration, which may be outdated. Where nodes
+	 * come and go, all of them report.
+	 */
+	private Map<NodeId, Progress> progressOfOthers(ReplicaView log) {
+		ReplicaStatus own = log.status();
+		Map<NodeId, Progress> others = new HashMap<>();
+		if (this.automatic) {
+			this.context.survey().answers().forEach((node, answer) -> {
+				if (this.context.isConnected(node) && !answer.stops()) {
+					others.put(node, Progress.of(answer.report().logs().get(log.log()), own));
+				}
+			});
+		}
+		BiConsumer<NodeId, Long> heard = (node, decided) -> others.merge(node, Progress.of(decided, own),
+				Progress::furthest);
+		own.learners()
 			.stream()
-			.map(Replica::view)
-			.filter((log) -> !hasMajority(log.status()))
-			.map((log) -> compare(other.report().logs().get(log.log()), log.status()))
-			.toList();
-		return !other.stops() && orders.contains(1) && !orders.contains(-1);
-	}
-
-	/** Returns 1 if the log of another node is further, and -1 if it lacks something. */
-	private static int compare(@Nullable LogReport other, ReplicaStatus own) {
-		if (other == null || !other.runs()) {
-			return (own.indexes().decided() > 0) ? -1 : 0;
-		}
-		boolean continued = other.votes() && !other.untouched()
-				&& other.configurationId() > own.configuration().configurationId();
-		if (continued || other.decided() > own.indexes().accepted()) {
-			return 1;
-		}
-		return (other.decided() < own.indexes().decided()) ? -1 : 0;
+			.filter((learner) -> this.context.isConnected(learner.pid()))
+			.forEach((learner) -> heard.accept(learner.pid(), learner.decidedIndex()));
+		own.peers()
+			.stream()
+			.filter(PeerStatus::connected)
+			.forEach((peer) -> heard.accept(peer.pid(), peer.decidedIndex()));
+		return others;
 	}
 
 	private static boolean hasMajority(ReplicaStatus log) {
@@ -160,12 +173,34 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 				&& !voters.isSameAs(this.context.present());
 	}
 
-	private static Stream<NodeId> peersAhead(ReplicaStatus log) {
-		return log.peers()
-			.stream()
-			.filter(PeerStatus::connected)
-			.filter((peer) -> peer.decidedIndex() > log.indexes().accepted())
-			.map(PeerStatus::pid);
+	/**
+	 * How far the log of another node is, compared with this node's. Accepted entries
+	 * don't count: a leader that was cut off has many, which others may have replaced.
+	 */
+	private enum Progress {
+
+		BEHIND, LEVEL, AHEAD;
+
+		static Progress of(long decided, ReplicaStatus own) {
+			long lead = decided - own.indexes().decided();
+			return (lead > 0) ? AHEAD : (lead < 0) ? BEHIND : LEVEL;
+		}
+
+		/** A node that votes in a later configuration has continued without this one. */
+		static Progress of(@Nullable LogReport other, ReplicaStatus own) {
+			if (other == null || !other.runs()) {
+				return of(0, own);
+			}
+			boolean continued = other.votes() && !other.untouched()
+					&& other.configurationId() > own.configuration().configurationId();
+			return continued ? AHEAD : of(other.decided(), own);
+		}
+
+		/** One of two sources may be late. */
+		Progress furthest(Progress other) {
+			return (compareTo(other) >= 0) ? this : other;
+		}
+
 	}
 
 }

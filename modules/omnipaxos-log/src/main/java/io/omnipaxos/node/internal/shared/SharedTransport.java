@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
@@ -140,7 +141,9 @@ public final class SharedTransport implements Transport {
 	public void send(String log, List<Envelope> messages) {
 		Running now = this.running;
 		if (now != null) {
-			messages.forEach((envelope) -> take(now, log, envelope.message()));
+			// A log may have had forks before it was moved here, where it has one branch.
+			messages.forEach((envelope) -> take(now, log,
+					(envelope.message() instanceof Forked forked) ? forked.message() : envelope.message()));
 		}
 	}
 

@@ -1,0 +1,25 @@
+package io.omnipaxos.core;
+
+/**
+ * Another node has {@linkplain OmniPaxos#continueAlone continued the log alone}, without
+ * entries that this replica has decided. The replica must not be used any more, and
+ * neither must its storage.
+ */
+public final class LogDivergedException extends IllegalStateException {
+
+	private static final long serialVersionUID = 1L;
+
+	/**
+	 * Creates the exception.
+	 * @param from first index at which the two logs may differ
+	 * @param decided decided index of this replica
+	 */
+	public LogDivergedException(long from, long decided) {
+		super(("Another node has continued this log alone. This node had decided %s entries, and those from index %s on"
+				+ " may be lost or different there, so it has stopped the log. Restart this node, with an empty storage"
+				+ " if it has a disk: it then fetches the continued log. With fixed node IDs, add it again if it should"
+				+ " vote. See docs/members.md, 'When the majority is lost'")
+			.formatted(decided, from));
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.omnipaxos.core.internal.log;
+
+import java.util.List;
+
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.Lineage;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
+import io.omnipaxos.core.model.SessionTable;
+
+/**
+ * The record that a node has continued a log alone. It is the id of that stop-sign, with
+ * a node ID of its own from a range that no node uses. So it stays in the session table,
+ * which every storage, snapshot and trimmed log keeps.
+ *
+ * @param id its session is the time, and its sequence number follows the decided index
+ */
+public record Fork(ProposalId id) {
+
+	private static final int BITS = 40;
+
+	/** The range above this one belongs to restored proposals. */
+	private static final long FIRST_NODE = Long.MAX_VALUE - (2L << BITS);
+
+	/** Returns the fork of a log that a node continues now. */
+	public static Fork of(NodeId self, ReplicaLog log, long millis) {
+		long earliest = Math.max(latest(in(log.sessions())) + 1, log.sessions().firstSessionOfOthers());
+		ProposalId own = new ProposalId(self, Math.max(millis, earliest), log.decided() + 1);
+		long digest = Lineage.identityOf(new Entry.Command(own, Payload.EMPTY));
+		return new Fork(
+				new ProposalId(new NodeId(FIRST_NODE + (digest >>> (Long.SIZE - BITS))), own.session(), own.seq()));
+	}
+
+	/** Returns the forks in a table. Usually one comparison shows that there is none. */
+	public static List<Fork> in(SessionTable sessions) {
+		List<ProposalId> all = sessions.last();
+		if (all.isEmpty() || all.get(all.size() - 1).pid().value() < FIRST_NODE) {
+			return List.of();
+		}
+		return all.stream().filter((id) -> (id.pid().value() - FIRST_NODE) >>> BITS == 0).map(Fork::new).toList();
+	}
+
+	/** Returns a table with nothing but forks. */
+	public static SessionTable table(List<Fork> forks) {
+		return SessionTable.of(forks.stream().map(Fork::id).toList());
+	}
+
+	private static long latest(List<Fork> forks) {
+		return forks.stream().mapToLong((fork) -> fork.id.session()).max().orElse(0);
+	}
+
+	/**
+	 * Returns how many entries the node had decided. Other nodes may have decided others
+	 * from there on, even where it had accepted some.
+	 */
+	public long common() {
+		return this.id.seq() - 1;
+	}
+
+	/** Whether a log has this fork, or may have forgotten it among many later nodes. */
+	public boolean isIn(SessionTable sessions) {
+		return sessions.covers(this.id) || this.id.session() < sessions.firstSessionOfOthers();
+	}
+
+	/** Orders forks by their time, in the same way on all nodes. */
+	public boolean isAfter(Fork other) {
+		int order = Long.compare(this.id.session(), other.id.session());
+		return ((order != 0) ? order : this.id.pid().compareTo(other.id.pid())) > 0;
+	}
+
+}
