@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,23 +43,27 @@ final class AttributeCodec {
 
 	private final ConversionService conversions;
 
+	/** Throws if bytes must not be saved. */
+	private final Consumer<byte[]> check;
+
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	AttributeCodec(ConversionService conversions) {
-		this.conversions = conversions;
+		this(conversions, (any) -> {
+		});
 	}
 
-	static ConversionService javaSerialization(@Nullable ClassLoader classLoader, AllowedClasses allowed) {
-		SerializingConverter serializer = new SerializingConverter();
+	private AttributeCodec(ConversionService conversions, Consumer<byte[]> check) {
+		this.conversions = conversions;
+		this.check = check;
+	}
+
+	static AttributeCodec javaSerialization(@Nullable ClassLoader classLoader, AllowedClasses allowed) {
 		GenericConversionService conversions = new GenericConversionService();
-		conversions.addConverter(Object.class, byte[].class, (value) -> {
-			byte[] bytes = serializer.convert(value);
-			// What can't be read again would log the user out at the next request.
-			deserialize(bytes, classLoader, allowed);
-			return bytes;
-		});
+		conversions.addConverter(Object.class, byte[].class, new SerializingConverter());
 		conversions.addConverter(byte[].class, Object.class, (bytes) -> deserialize(bytes, classLoader, allowed));
-		return conversions;
+		// What can't be read again would log the user out at the next request.
+		return new AttributeCodec(conversions, (bytes) -> deserialize(bytes, classLoader, allowed));
 	}
 
 	private static Object deserialize(byte[] bytes, @Nullable ClassLoader classLoader, AllowedClasses allowed) {
@@ -94,7 +99,9 @@ final class AttributeCodec {
 
 	byte[] encode(String name, Object value) {
 		try {
-			return (byte[]) Objects.requireNonNull(this.conversions.convert(value, OBJECT, BYTES));
+			byte[] bytes = serialize(value);
+			this.check.accept(bytes);
+			return bytes;
 		}
 		catch (RuntimeException ex) {
 			// Its message would quote the value.
@@ -103,25 +110,40 @@ final class AttributeCodec {
 		}
 	}
 
+	/** Returns bytes for a comparison, or {@code null}: reading a value must not fail. */
+	byte @Nullable [] peek(String name, Object value) {
+		try {
+			return serialize(value);
+		}
+		catch (RuntimeException ex) {
+			report("The session attribute '{}' can't be serialized, so changes in it are not noticed: {}", name, ex);
+			return null;
+		}
+	}
+
+	private byte[] serialize(Object value) {
+		return (byte[]) Objects.requireNonNull(this.conversions.convert(value, OBJECT, BYTES));
+	}
+
 	/** Returns {@code null} if this release can't read the attribute. */
 	@Nullable Object decode(String name, byte[] bytes) {
 		try {
 			return this.conversions.convert(bytes, BYTES, OBJECT);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			report(name, NestedExceptionUtils.getMostSpecificCause(ex));
+			report("Users have to log in again, because the session attribute '{}' can't be read: {}", name, ex);
 			return null;
 		}
 	}
 
 	/** Only messages about classes are logged, because others may quote the value. */
-	private void report(String name, Throwable cause) {
+	private void report(String message, String name, Throwable failure) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
 		boolean aboutClass = cause instanceof ObjectStreamException || cause instanceof ClassNotFoundException
 				|| cause instanceof LinkageError;
 		String reason = aboutClass ? cause.toString() : cause.getClass().getName();
 		if (this.reported.size() < 100 && this.reported.add(reason)) {
-			logger.warn("Users have to log in again, because the session attribute '{}' can't be read: {}", name,
-					reason);
+			logger.warn(message, name, reason);
 		}
 	}
 

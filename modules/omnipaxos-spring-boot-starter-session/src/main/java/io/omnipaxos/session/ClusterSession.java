@@ -12,19 +12,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.omnipaxos.session.SessionTable.Changes;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.MapSession;
 import org.springframework.session.PrincipalNameIndexResolver;
 import org.springframework.session.Session;
 
-/** The copy of a session that one request has, and what it has changed. */
+/**
+ * The copy of a session that one request has, and what it has changed. Objects are
+ * changed in place, and Spring sets again what it has only read. So their bytes tell what
+ * has changed, and what has not never replaces the change of another request.
+ */
 final class ClusterSession implements Session {
-
-	private static final Set<String> PRINCIPAL_ATTRIBUTES = Set.of("SPRING_SECURITY_CONTEXT",
-			FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
 
 	private static final PrincipalNameIndexResolver<Session> PRINCIPALS = new PrincipalNameIndexResolver<>();
 
@@ -35,21 +34,24 @@ final class ClusterSession implements Session {
 
 	private final Accesses accesses;
 
-	/** Names of session-scoped beans, which are changed in place. */
+	/**
+	 * Names of session-scoped beans, which Spring sets when a request first uses them.
+	 */
 	private final Set<String> beans;
 
 	private final AttributeCodec codec;
 
-	/** The bytes that this copy was read from, except those that it has removed. */
+	/** The bytes in the cluster, as far as this copy knows. */
 	private final Map<String, byte[]> found;
 
 	/**
-	 * The attributes as this copy has read or saved them, where it has to compare. The
-	 * bytes in the cluster would not do: a hash set has others once it has been read.
+	 * The bytes of objects when the request got or saved them. Those in the cluster would
+	 * not do: a hash set has others once it has been read.
 	 */
-	private final Map<String, byte[]> stored = new HashMap<>();
+	private final Map<String, byte[]> before = new HashMap<>();
 
-	private final Set<String> changed = new HashSet<>();
+	/** What was set or removed since the last save. */
+	private final Set<String> assigned = new HashSet<>();
 
 	/** The ID in the cluster, or {@code null} before the first save. */
 	private @Nullable String storedId;
@@ -73,35 +75,61 @@ final class ClusterSession implements Session {
 
 	/** Returns {@code null} if there is nothing to save. */
 	synchronized @Nullable Changes changes() {
-		Map<String, byte[]> set = new TreeMap<>();
+		Map<String, byte[]> set = changedInPlace();
+		Map<String, String> expected = new TreeMap<>();
 		List<String> removed = new ArrayList<>();
-		for (String name : this.changed) {
+		for (String name : this.assigned) {
 			Object value = this.session.getAttribute(name);
-			if (value != null) {
-				set.put(name, this.codec.encode(name, value));
-			}
-			else {
+			if (value == null) {
 				removed.add(name);
+				continue;
+			}
+			byte[] bytes = this.codec.encode(name, value);
+			if (!Arrays.equals(bytes, this.before.get(name))) {
+				set.put(name, bytes);
+			}
+			else if (addsTo(this.found.get(name), bytes)) {
+				set.put(name, bytes);
+				expected.put(name, Changes.digest(this.found.get(name)));
 			}
 		}
-		// Spring sets what it has read again, which could undo another request.
-		set.entrySet().removeIf((it) -> Arrays.equals(it.getValue(), this.stored.get(it.getKey())));
 		if (set.isEmpty() && removed.isEmpty() && !this.timeoutChanged && getId().equals(this.storedId)) {
 			return null;
 		}
-		String principal = PRINCIPAL_ATTRIBUTES.stream()
-			.noneMatch((name) -> set.containsKey(name) || removed.contains(name)) ? null
-					: Objects.requireNonNullElse(PRINCIPALS.resolveIndexValueFor(this), "");
 		return new Changes(getCreationTime().toEpochMilli(), getLastAccessedTime().toEpochMilli(),
-				this.timeoutChanged ? timeout() : null, principal, set, removed);
+				this.timeoutChanged ? timeout() : null,
+				Objects.requireNonNullElse(PRINCIPALS.resolveIndexValueFor(this.session), ""), set, expected, removed);
+	}
+
+	private Map<String, byte[]> changedInPlace() {
+		Map<String, byte[]> changed = new TreeMap<>();
+		this.before.forEach((name, old) -> {
+			Object value = this.session.getAttribute(name);
+			if (value != null && !this.assigned.contains(name)) {
+				byte[] bytes = this.codec.peek(name, value);
+				// Bytes that differ each time, as encrypted ones do, prove no change.
+				if (bytes != null && !Arrays.equals(bytes, old) && Arrays.equals(bytes, this.codec.peek(name, value))) {
+					changed.put(name, this.codec.encode(name, value));
+				}
+			}
+		});
+		return changed;
+	}
+
+	/**
+	 * Returns whether a constructor or {@code readObject} may have generated something.
+	 * With fewer bytes, it has rather dropped the fields of another release.
+	 */
+	private static boolean addsTo(byte @Nullable [] found, byte[] bytes) {
+		return found == null || (bytes.length >= found.length && !Arrays.equals(bytes, found));
 	}
 
 	synchronized void saved(Changes changes) {
-		this.stored.putAll(changes.set());
-		changes.removed().forEach(this.stored::remove);
+		this.before.putAll(changes.set());
+		this.found.putAll(changes.set());
 		changes.removed().forEach(this.found::remove);
 		this.storedId = getId();
-		this.changed.clear();
+		this.assigned.clear();
 		this.timeoutChanged = false;
 	}
 
@@ -123,20 +151,21 @@ final class ClusterSession implements Session {
 
 	@Override
 	public synchronized void setAttribute(String name, @Nullable Object value) {
-		if (value != null && value == this.session.getAttribute(name)) {
-			this.stored.computeIfAbsent(name, this::encodeAsFound);
-		}
-		if (value != null || getAttribute(name) != null) {
+		Object old = this.session.getAttribute(name);
+		if (value != old) {
+			this.before.remove(name);
 			this.session.setAttribute(name, value);
-			this.changed.add(name);
+		}
+		if (value != null && old == null && this.beans.contains(name) && !this.found.containsKey(name)) {
+			remember(name, value);
+		}
+		if (value != null || old != null) {
+			this.assigned.add(name);
 		}
 	}
 
-	/** Reads the attribute again, as the request may have changed its object. */
-	private byte @Nullable [] encodeAsFound(String name) {
-		byte[] bytes = this.found.get(name);
-		Object value = (bytes != null) ? this.codec.decode(name, bytes) : null;
-		return (value != null) ? this.codec.encode(name, value) : null;
+	private void remember(String name, Object value) {
+		this.before.computeIfAbsent(name, (same) -> this.codec.peek(name, value));
 	}
 
 	@Override
@@ -144,10 +173,12 @@ final class ClusterSession implements Session {
 		setAttribute(name, null);
 	}
 
+	/** Zero means never, as the servlet specification says. */
 	@Override
 	public synchronized void setMaxInactiveInterval(Duration interval) {
-		this.timeoutChanged |= !interval.equals(getMaxInactiveInterval());
-		this.session.setMaxInactiveInterval(interval);
+		Duration next = interval.isZero() ? Duration.ofSeconds(-1) : interval;
+		this.timeoutChanged |= !next.equals(getMaxInactiveInterval());
+		this.session.setMaxInactiveInterval(next);
 	}
 
 	@Override
@@ -164,8 +195,12 @@ final class ClusterSession implements Session {
 	@SuppressWarnings("TypeParameterUnusedInFormals")
 	public synchronized <T> @Nullable T getAttribute(String name) {
 		T value = this.session.getAttribute(name);
-		if (value != null && this.beans.contains(name) && this.changed.add(name)) {
-			this.stored.computeIfAbsent(name, (same) -> this.codec.encode(name, value));
+		if (value != null && !this.assigned.contains(name)) {
+			remember(name, value);
+			// Spring sets a bean again, but only after the answer.
+			if (this.beans.contains(name)) {
+				this.assigned.add(name);
+			}
 		}
 		return value;
 	}

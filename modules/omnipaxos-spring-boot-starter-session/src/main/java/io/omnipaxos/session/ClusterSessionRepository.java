@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.session.SessionTable.Changes;
 import io.omnipaxos.session.SessionTable.Delete;
 import io.omnipaxos.session.SessionTable.Outcome;
 import io.omnipaxos.session.SessionTable.Save;
@@ -54,8 +53,7 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		this.codec = codec;
 		this.ids = ids;
 		this.beans = beans;
-		// As in a servlet container. For a single session, zero means at once.
-		this.timeout = timeout.isZero() ? Duration.ofSeconds(-1) : timeout;
+		this.timeout = timeout;
 		this.maxSize = maxSize;
 	}
 
@@ -67,8 +65,9 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 	public ClusterSession createSession() {
 		MapSession session = new MapSession(this.ids);
 		session.setSessionIdGenerator(this.ids);
-		session.setMaxInactiveInterval(this.timeout);
-		return new ClusterSession(session, null, Map.of(), this.codec, this.beans, this.accesses);
+		ClusterSession created = new ClusterSession(session, null, Map.of(), this.codec, this.beans, this.accesses);
+		created.setMaxInactiveInterval(this.timeout);
+		return created;
 	}
 
 	@Override
@@ -131,7 +130,8 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 			if (storedId != null) {
 				RequestFilter.found().put(storedId, Optional.empty());
 			}
-			RequestFilter.found().put(session.getId(), Optional.of(session).filter((any) -> outcome == Outcome.SAVED));
+			// Also if it has ended: otherwise Spring Session may send its ID again.
+			RequestFilter.found().put(session.getId(), Optional.of(session));
 		}
 	}
 

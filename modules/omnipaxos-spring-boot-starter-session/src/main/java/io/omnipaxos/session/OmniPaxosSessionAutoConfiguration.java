@@ -80,8 +80,8 @@ public final class OmniPaxosSessionAutoConfiguration {
 			}
 			AllowedClasses allowed = new AllowedClasses(settings.allowedPackages(),
 					AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
-			AttributeCodec codec = new AttributeCodec((conversions != null) ? conversions
-					: AttributeCodec.javaSerialization(context.getClassLoader(), allowed));
+			AttributeCodec codec = (conversions != null) ? new AttributeCodec(conversions)
+					: AttributeCodec.javaSerialization(context.getClassLoader(), allowed);
 			return new ClusterSessionRepository(table, codec, ids.getIfUnique(UuidSessionIdGenerator::getInstance),
 					sessionScoped(context.getBeanFactory()),
 					Objects.requireNonNullElse(timeout.getTimeout(), MapSession.DEFAULT_MAX_INACTIVE_INTERVAL),

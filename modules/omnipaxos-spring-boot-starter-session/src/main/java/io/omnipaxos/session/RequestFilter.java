@@ -13,6 +13,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -23,6 +24,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class RequestFilter extends OncePerRequestFilter {
 
 	private static final ThreadLocal<Known> KNOWN = new ThreadLocal<>();
+
+	/** The attribute in which Spring Session keeps the session for later dispatches. */
+	private static final String CURRENT_SESSION = SessionRepositoryFilter.SESSION_REPOSITORY_ATTR + ".CURRENT_SESSION";
 
 	/** Returns the sessions that the current request knows. Empty outside of requests. */
 	static Map<String, Optional<ClusterSession>> found() {
@@ -41,7 +45,7 @@ final class RequestFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		KNOWN.set(new Known());
+		KNOWN.set(knownTo(request));
 		try {
 			chain.doFilter(request, response);
 		}
@@ -60,6 +64,20 @@ final class RequestFilter extends OncePerRequestFilter {
 		finally {
 			KNOWN.remove();
 		}
+	}
+
+	/**
+	 * An asynchronous answer or an error page continues with the request's session. If
+	 * Spring Session did not find it after a login, it would send the old ID again.
+	 */
+	private static Known knownTo(HttpServletRequest request) {
+		Known known = new Known();
+		if (request.getAttribute(CURRENT_SESSION) != null
+				&& request.getAttribute(Known.class.getName()) instanceof Known earlier) {
+			known.sessions().putAll(earlier.sessions());
+		}
+		request.setAttribute(Known.class.getName(), known);
+		return known;
 	}
 
 	private static boolean isUnavailable(Throwable failure) {

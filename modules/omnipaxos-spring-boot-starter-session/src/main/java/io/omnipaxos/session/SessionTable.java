@@ -1,6 +1,7 @@
 package io.omnipaxos.session;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,10 @@ import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.internal.FewEvents;
 import org.jspecify.annotations.Nullable;
 
-/** The replicated state: all sessions by their IDs. Times are milliseconds since 1970. */
+/**
+ * The replicated state: all sessions by their keys. The key of a session is its first ID.
+ * Times are milliseconds since 1970.
+ */
 final class SessionTable implements FewEvents {
 
 	/** A sweep reads all sessions, so there is a pause between two. */
@@ -31,6 +35,9 @@ final class SessionTable implements FewEvents {
 
 	/** The least recently used is first. */
 	private final Map<String, StoredSession> anonymous = new LinkedHashMap<>();
+
+	/** The keys for all later IDs. */
+	private final Map<String, String> keys = new HashMap<>();
 
 	private long sizeOfUsers;
 
@@ -50,15 +57,25 @@ final class SessionTable implements FewEvents {
 		return 1 << 20;
 	}
 
+	/** Finds nothing by an old ID. */
 	@Nullable StoredSession get(String id) {
-		return this.ofUsers.getOrDefault(id, this.anonymous.get(id));
+		StoredSession session = byKey(keyOf(id));
+		return (session != null && session.ids().current().contains(id)) ? session : null;
+	}
+
+	private String keyOf(String id) {
+		return this.keys.getOrDefault(id, id);
+	}
+
+	private @Nullable StoredSession byKey(String key) {
+		return this.ofUsers.getOrDefault(key, this.anonymous.get(key));
 	}
 
 	Map<String, StoredSession> of(String principal) {
-		return this.ofUsers.entrySet()
+		return this.ofUsers.values()
 			.stream()
-			.filter((session) -> session.getValue().principal().equals(principal))
-			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+			.filter((session) -> session.principal().equals(principal))
+			.collect(Collectors.toMap((session) -> session.ids().newest(), (session) -> session));
 	}
 
 	long size() {
@@ -66,24 +83,26 @@ final class SessionTable implements FewEvents {
 	}
 
 	/** A session that has expired stays ended, also before it is swept. */
-	private @Nullable StoredSession live(String id, Applied at) {
-		StoredSession session = get(id);
+	private @Nullable StoredSession live(String key, Applied at) {
+		StoredSession session = byKey(key);
 		return (session != null && session.end() > at.time().toEpochMilli()) ? session : null;
 	}
 
-	private void replace(String previousId, String id, StoredSession session) {
-		remove(previousId);
-		(session.principal().isEmpty() ? this.anonymous : this.ofUsers).put(id, session);
+	private void put(String key, StoredSession session) {
+		remove(key);
+		(session.principal().isEmpty() ? this.anonymous : this.ofUsers).put(key, session);
+		session.ids().all().stream().filter((id) -> !id.equals(key)).forEach((id) -> this.keys.put(id, key));
 		count(session, 1);
 	}
 
-	private boolean remove(String id) {
-		StoredSession session = get(id);
+	private @Nullable StoredSession remove(String key) {
+		StoredSession session = byKey(key);
 		if (session != null) {
-			(session.principal().isEmpty() ? this.anonymous : this.ofUsers).remove(id);
+			(session.principal().isEmpty() ? this.anonymous : this.ofUsers).remove(key);
+			session.ids().all().forEach(this.keys::remove);
 			count(session, -1);
 		}
-		return session != null;
+		return session;
 	}
 
 	private void count(StoredSession session, int sign) {
@@ -95,12 +114,12 @@ final class SessionTable implements FewEvents {
 		}
 	}
 
-	private boolean end(String id, boolean expired, Applied at) {
-		boolean removed = remove(id);
-		if (removed) {
-			at.publish(new Ended(id, expired, at.time().toEpochMilli()));
+	private boolean end(String key, boolean expired, Applied at) {
+		StoredSession session = remove(key);
+		if (session != null) {
+			session.ids().current().forEach((id) -> at.publish(new Ended(id, expired, at.time().toEpochMilli())));
 		}
-		return removed;
+		return session != null;
 	}
 
 	/**
@@ -108,7 +127,7 @@ final class SessionTable implements FewEvents {
 	 */
 	private void shrinkTo(long limit, String spared, Applied at) {
 		for (int dropped = 0; size() > limit && dropped < MAX_SWEPT; dropped++) {
-			Optional<String> oldest = this.anonymous.keySet().stream().filter((id) -> !id.equals(spared)).findFirst();
+			Optional<String> oldest = this.anonymous.keySet().stream().filter((key) -> !key.equals(spared)).findFirst();
 			if (oldest.isEmpty()) {
 				return;
 			}
@@ -138,26 +157,6 @@ final class SessionTable implements FewEvents {
 	}
 
 	/**
-	 * What one request has changed.
-	 *
-	 * @param timeout new timeout, if it has changed
-	 * @param principal new principal, if it may have changed
-	 */
-	record Changes(long created, long accessed, @Nullable Long timeout, @Nullable String principal,
-			Map<String, byte[]> set, List<String> removed) {
-
-		private StoredSession applyTo(StoredSession old) {
-			Map<String, byte[]> attributes = new TreeMap<>(old.attributes());
-			attributes.putAll(this.set);
-			this.removed.forEach(attributes::remove);
-			return new StoredSession(old.created(), Math.max(old.accessed(), this.accessed),
-					(this.timeout != null) ? this.timeout : old.timeout(),
-					(this.principal != null) ? this.principal : old.principal(), attributes);
-		}
-
-	}
-
-	/**
 	 * Saves changes, and gives the session an ID.
 	 *
 	 * @param storedId its ID so far, or {@code null} if it is new
@@ -169,20 +168,37 @@ final class SessionTable implements FewEvents {
 
 		@Override
 		public Outcome applyTo(SessionTable table, Applied at) {
-			StoredSession old = (this.storedId != null) ? table.live(this.storedId, at)
-					: new StoredSession(this.changes.created(), this.changes.accessed(), -1, "", Map.of());
-			if (old == null) {
+			String key = table.keyOf((this.storedId != null) ? this.storedId : this.id);
+			StoredSession old = (this.storedId != null) ? table.live(key, at) : new StoredSession(
+					SessionIds.of(this.id), this.changes.created(), this.changes.accessed(), -1, "", Map.of());
+			SessionIds ids = (old != null) ? nextIds(old) : null;
+			if (old == null || ids == null) {
 				return Outcome.ENDED;
 			}
-			StoredSession next = this.changes.applyTo(old);
+			StoredSession next = this.changes.applyTo(old, ids);
 			long others = table.sizeOfUsers - (old.principal().isEmpty() ? 0 : old.size());
 			if (others + next.size() > this.limit && (this.storedId == null || next.size() > old.size())) {
 				return Outcome.FULL;
 			}
-			table.replace((this.storedId != null) ? this.storedId : this.id, this.id, next);
-			table.shrinkTo(this.limit, this.id, at);
+			table.put(key, next);
+			table.shrinkTo(this.limit, key, at);
 			table.sweepAt(next.end(), SWEEP_PAUSE, at);
 			return Outcome.SAVED;
+		}
+
+		/**
+		 * If another request has replaced the ID first, only the same user gets a second
+		 * one. Otherwise anyone who knew the old ID could join the login of another user.
+		 */
+		private @Nullable SessionIds nextIds(StoredSession old) {
+			if (this.id.equals(this.storedId) || old.ids().all().contains(this.id)) {
+				return old.ids();
+			}
+			if (old.ids().current().contains(this.storedId)) {
+				return old.ids().replacedBy(this.id);
+			}
+			boolean sameUser = !old.principal().isEmpty() && old.principal().equals(this.changes.principal());
+			return sameUser ? old.ids().and(this.id) : null;
 		}
 
 	}
@@ -193,9 +209,10 @@ final class SessionTable implements FewEvents {
 		@Override
 		public Boolean applyTo(SessionTable table, Applied at) {
 			new TreeMap<>(this.accessed).forEach((id, time) -> {
-				StoredSession session = table.live(id, at);
+				String key = table.keyOf(id);
+				StoredSession session = table.live(key, at);
 				if (session != null) {
-					table.replace(id, id, session.accessedAt(time));
+					table.put(key, session.accessedAt(time));
 				}
 			});
 			return true;
@@ -203,11 +220,12 @@ final class SessionTable implements FewEvents {
 
 	}
 
+	/** A logout also counts if a login has replaced its ID meanwhile. */
 	record Delete(String id) implements Command<SessionTable, Boolean> {
 
 		@Override
 		public Boolean applyTo(SessionTable table, Applied at) {
-			return table.end(this.id, false, at);
+			return table.end(table.keyOf(this.id), false, at);
 		}
 
 	}
@@ -222,7 +240,7 @@ final class SessionTable implements FewEvents {
 				.limit(MAX_SWEPT)
 				.map(Map.Entry::getKey)
 				.toList();
-			expired.forEach((id) -> table.end(id, true, at));
+			expired.forEach((key) -> table.end(key, true, at));
 			table.nextSweep = StoredSession.NEVER;
 			long first = table.all().mapToLong((session) -> session.getValue().end()).min().orElse(StoredSession.NEVER);
 			table.sweepAt(first, (expired.size() == MAX_SWEPT) ? SHORT_PAUSE : SWEEP_PAUSE, at);

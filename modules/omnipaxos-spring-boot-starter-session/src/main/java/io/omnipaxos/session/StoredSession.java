@@ -11,12 +11,17 @@ import java.util.Map;
  * @param principal name of the user, or an empty text
  * @param attributes their values as bytes, which no command reads
  */
-record StoredSession(long created, long accessed, long timeout, String principal, Map<String, byte[]> attributes) {
+record StoredSession(SessionIds ids, long created, long accessed, long timeout, String principal,
+		Map<String, byte[]> attributes) {
 
 	static final long NEVER = Long.MAX_VALUE;
 
-	/** What a session and an attribute take in the heap, apart from their content. */
+	/**
+	 * What a session, an ID and an attribute take in the heap, apart from their values.
+	 */
 	private static final int SESSION_BYTES = 400;
+
+	private static final int ID_BYTES = 120;
 
 	private static final int ATTRIBUTE_BYTES = 100;
 
@@ -26,7 +31,7 @@ record StoredSession(long created, long accessed, long timeout, String principal
 
 	/** Part of what the commands do, so it can't be changed. */
 	long size() {
-		long size = (long) SESSION_BYTES + this.principal.length();
+		long size = SESSION_BYTES + (long) ID_BYTES * this.ids.all().size() + this.principal.length();
 		for (Map.Entry<String, byte[]> attribute : this.attributes.entrySet()) {
 			size += ATTRIBUTE_BYTES + attribute.getKey().length() + attribute.getValue().length;
 		}
@@ -34,7 +39,7 @@ record StoredSession(long created, long accessed, long timeout, String principal
 	}
 
 	StoredSession accessedAt(long time) {
-		return new StoredSession(this.created, Math.max(this.accessed, time), this.timeout, this.principal,
+		return new StoredSession(this.ids, this.created, Math.max(this.accessed, time), this.timeout, this.principal,
 				this.attributes);
 	}
 

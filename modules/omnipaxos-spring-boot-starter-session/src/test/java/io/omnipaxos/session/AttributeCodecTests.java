@@ -140,8 +140,8 @@ class AttributeCodecTests {
 	}
 
 	private static AttributeCodec codec(String application, String... allowed) {
-		return new AttributeCodec(AttributeCodec.javaSerialization(AttributeCodecTests.class.getClassLoader(),
-				new AllowedClasses(List.of(allowed), List.of(application))));
+		return AttributeCodec.javaSerialization(AttributeCodecTests.class.getClassLoader(),
+				new AllowedClasses(List.of(allowed), List.of(application)));
 	}
 
 	record Cart(String item) implements Serializable {

@@ -2,6 +2,7 @@ package io.omnipaxos.session;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
@@ -31,7 +32,7 @@ class SessionHistoryTests {
 			ClusterSessionRepository repository = node.getBean(ClusterSessionRepository.class);
 			int slot = random.nextInt(SESSIONS);
 			Answered session = this.sessions.get(slot);
-			if (session == null || (session.ending && random.nextInt(10) == 0)) {
+			if (session == null || ((session.ending || session.renaming.get()) && random.nextInt(10) == 0)) {
 				ClusterSession created = repository.createSession();
 				repository.save(created);
 				this.sessions.put(slot, new Answered(created.getId()));
@@ -41,18 +42,38 @@ class SessionHistoryTests {
 				repository.deleteById(session.id);
 				session.ended = true;
 			}
+			else if (random.nextInt(20) == 0 && session.renaming.compareAndSet(false, true)) {
+				rename(repository, session);
+			}
 			else {
 				readAndChange(repository, session);
 			}
 		});
 	}
 
+	/** Without an answer the ID is unknown, so the session stays marked. */
+	private void rename(ClusterSessionRepository repository, Answered session) {
+		String old = session.id;
+		ClusterSession found = repository.findById(old);
+		if (found == null) {
+			assertThat(session.ending).as("lost without a logout").isTrue();
+			return;
+		}
+		found.changeSessionId();
+		repository.save(found);
+		session.id = found.getId();
+		session.renaming.set(false);
+		assertThat(repository.findById(old)).as("found by its old ID").isNull();
+	}
+
 	private void readAndChange(ClusterSessionRepository repository, Answered session) {
 		boolean ended = session.ended;
 		Map<String, Long> changes = Map.copyOf(session.changes);
-		ClusterSession found = repository.findById(session.id);
+		String id = session.id;
+		ClusterSession found = repository.findById(id);
 		if (found == null) {
-			assertThat(session.ending).as("lost without a logout").isTrue();
+			assertThat(session.ending || session.renaming.get() || !id.equals(session.id)).as("lost without a logout")
+				.isTrue();
 			return;
 		}
 		assertThat(ended).as("found after its logout").isFalse();
@@ -66,9 +87,11 @@ class SessionHistoryTests {
 	/** What clients were told about a session. */
 	private static final class Answered {
 
-		final String id;
+		final AtomicBoolean renaming = new AtomicBoolean();
 
 		final Map<String, Long> changes = new ConcurrentHashMap<>();
+
+		volatile String id;
 
 		volatile boolean ending;
 

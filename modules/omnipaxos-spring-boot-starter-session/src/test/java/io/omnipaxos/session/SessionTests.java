@@ -253,7 +253,7 @@ class SessionTests {
 		assertThat(get(HttpClient.newHttpClient(), 3, "/public").statusCode()).isEqualTo(200);
 		Site.patientSessions(this.cluster.context(3));
 		this.cluster.heal();
-		await().until(() -> get(3, "/visits").body().equals("2"));
+		await().until(() -> get(3, "/attribute?name=visits").body().equals("1"));
 	}
 
 	@Test

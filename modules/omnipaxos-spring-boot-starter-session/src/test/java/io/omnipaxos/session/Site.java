@@ -84,6 +84,11 @@ class Site {
 		return Integer.toString(visits);
 	}
 
+	@GetMapping("/attribute")
+	String attribute(String name, HttpSession session) {
+		return String.valueOf(session.getAttribute(name));
+	}
+
 	@GetMapping("/rename-and-end")
 	void renameAndEnd(HttpServletRequest request) {
 		request.changeSessionId();

@@ -1,0 +1,56 @@
+package io.omnipaxos.session;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.session.FindByIndexNameSessionRepository;
+
+/**
+ * What one request has changed. Times are milliseconds.
+ *
+ * @param timeout new timeout, if it has changed
+ * @param principal name of the user in the request's copy, or an empty text
+ * @param expected attributes that are only set if they still have this {@link #digest}
+ */
+record Changes(long created, long accessed, @Nullable Long timeout, String principal, Map<String, byte[]> set,
+		Map<String, String> expected, List<String> removed) {
+
+	/** Returns an empty text for an absent attribute. */
+	static String digest(byte @Nullable [] value) {
+		try {
+			return (value != null)
+					? Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(value)) : "";
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every JVM has SHA-256", ex);
+		}
+	}
+
+	StoredSession applyTo(StoredSession old, SessionIds ids) {
+		Map<String, byte[]> attributes = new TreeMap<>(old.attributes());
+		this.set.forEach((name, value) -> {
+			String digest = this.expected.get(name);
+			if (digest == null || digest.equals(digest(attributes.get(name)))) {
+				attributes.put(name, value);
+			}
+		});
+		this.removed.forEach(attributes::remove);
+		return new StoredSession(ids, old.created(), Math.max(old.accessed(), this.accessed),
+				(this.timeout != null) ? this.timeout : old.timeout(),
+				changesPrincipal() ? this.principal : old.principal(), attributes);
+	}
+
+	private boolean changesPrincipal() {
+		return Stream.of("SPRING_SECURITY_CONTEXT", FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME)
+			.filter((name) -> !this.expected.containsKey(name))
+			.anyMatch((name) -> this.set.containsKey(name) || this.removed.contains(name));
+	}
+
+}
