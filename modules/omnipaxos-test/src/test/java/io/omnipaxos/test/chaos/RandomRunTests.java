@@ -46,10 +46,18 @@ class RandomRunTests {
 		}
 	}
 
-	/** Runs for five seconds, or {@code omnipaxos.fresh.seconds}. */
 	@Test
+	void holdsForFurtherFixedSeeds() {
+		LongStream.range(1000, 1060).forEach((seed) -> new RandomRun(seed, Profile.ALL, 0).runOrExplain());
+	}
+
+	/**
+	 * Only on request, so that the result of a build depends on nothing but its sources.
+	 */
+	@Test
+	@EnabledIfSystemProperty(named = "omnipaxos.fresh.seconds", matches = "\\d+")
 	void holdsForFreshSeeds() {
-		Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("omnipaxos.fresh.seconds", 5)));
+		Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("omnipaxos.fresh.seconds")));
 		long first = System.currentTimeMillis();
 		long seed = first;
 		while (Instant.now().isBefore(end)) {
