@@ -24,7 +24,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.internal.founding.Founding;
 import io.omnipaxos.http.internal.founding.GreetingExchange;
-import io.omnipaxos.http.internal.founding.NewCluster;
+import io.omnipaxos.http.internal.founding.OtherCluster;
 import io.omnipaxos.http.internal.founding.Welcome;
 import io.omnipaxos.http.internal.receiving.IncomingStreams;
 import io.omnipaxos.http.internal.receiving.PeerRequest;
@@ -78,7 +78,7 @@ public final class PeerStreams implements Transport {
 
 	private volatile @Nullable Founding founding;
 
-	private volatile @Nullable NewCluster newCluster;
+	private volatile @Nullable OtherCluster otherCluster;
 
 	/** Creates connections for greetings, which begin before the node. */
 	private @Nullable PeerHttp greetings;
@@ -162,7 +162,7 @@ public final class PeerStreams implements Transport {
 		links.change(begins ? self.peers().addresses().keySet() : found(directory));
 		Welcome welcome = new Welcome(
 				new GreetingExchange(self.cluster(), this.settings, this.security, () -> http.client(NodeId.NONE)),
-				directory, handler, this.newCluster);
+				directory, handler, this.otherCluster);
 		this.running = new Running(http, directory, links, entrance, welcome, handler, executor, readers);
 		Founding found = this.founding;
 		if (found != null) {
@@ -297,7 +297,7 @@ public final class PeerStreams implements Transport {
 	void receive(PeerRequest request) throws IOException {
 		Running now = this.running;
 		Founding begun = this.founding;
-		NewCluster waiting = this.newCluster;
+		OtherCluster waiting = this.otherCluster;
 		try {
 			boolean greeting = GreetingExchange.isGreeting(request);
 			if (begun != null && greeting) {
@@ -350,20 +350,17 @@ public final class PeerStreams implements Transport {
 	 * empty cluster next to theirs. Without such instances, this takes 1.5 seconds. A
 	 * node that has data, or is not in its own configuration, does not wait. One that
 	 * {@linkplain StreamSecurity#takesOnlyFromThisMachine only accepts streams from its
-	 * machine} starts at once, and takes no writes while it is greeted.
+	 * machine} starts at once. Later, the node takes no writes while a cluster greets it
+	 * that takes precedence.
 	 * @param node node that uses this transport, and is not started. The web server has
 	 * to run already
 	 * @return future that completes when the node may be started, and fails if this
 	 * transport is closed before
 	 */
 	public synchronized CompletableFuture<Void> awaitNoOtherCluster(OmniPaxosNode node) {
-		if (!node.configuration().nodes().contains(node.config().server().pid())
-				|| node.storedConfiguration().isPresent()) {
-			return CompletableFuture.completedFuture(null);
-		}
-		NewCluster waiting = new NewCluster(node,
+		OtherCluster waiting = new OtherCluster(node, provesPeers(),
 				new GreetingExchange(node.clusterName(), this.settings, this.security, HttpClient::newHttpClient));
-		this.newCluster = waiting;
+		this.otherCluster = waiting;
 		List<URI> nodes = node.configuration()
 			.nodes()
 			.stream()
@@ -394,7 +391,7 @@ public final class PeerStreams implements Transport {
 		if (begun != null) {
 			begun.end();
 		}
-		NewCluster waiting = this.newCluster;
+		OtherCluster waiting = this.otherCluster;
 		if (waiting != null) {
 			waiting.end();
 		}

@@ -187,18 +187,38 @@ class FoundingTests {
 
 	@ParameterizedTest
 	@MethodSource("securities")
-	void aNewNodeThatIsGreetedLateDisplacesNoClusterWithMoreData(StreamSecurity security) {
+	void aNewNodeThatIsGreetedLateDisplacesNoClusterEvenWithMoreEntries(StreamSecurity security) {
 		AtomicInteger named = new AtomicInteger(1);
 		FoundInstance old = start(0, security, () -> this.addresses.subList(0, named.get()), 1);
+		old.append("booked");
 		FoundInstance added = numbered(1, security);
-		added.append("its own");
-		old.append("first");
-		old.append("second");
+		IntStream.range(0, 5).forEach((entry) -> added.append("its own"));
 
 		named.set(2);
 
 		await().atMost(PATIENCE).until(added::refusesWrites);
-		await().during(Duration.ofSeconds(1)).until(() -> !old.refusesWrites());
+		assertThat(added.log().append("refused")).failsWithin(PATIENCE)
+			.withThrowableThat()
+			.withMessageContainingAll(old.address().toString(), "Copy what only this node has");
+		assertThat(added.log().readBarrier()).succeedsWithin(PATIENCE);
+		await().atMost(PATIENCE).during(Duration.ofSeconds(1)).until(() -> !old.refusesWrites());
+		named.set(3);
+		FoundInstance joining = start(2, security, () -> this.addresses.subList(0, 3), 1);
+		assertThat(joining.first()).isEqualTo(old.first());
+	}
+
+	@Test
+	void aClusterThatWasFoundedNextToANewNodeDoesNotDisplaceIt() {
+		FoundInstance numbered = numbered(0);
+		IntStream.range(0, 5).forEach((entry) -> numbered.append("booked"));
+		AtomicInteger first = new AtomicInteger(1);
+		FoundInstance later = start(1, SECRET, () -> this.addresses.subList(first.get(), 2), 1);
+		later.append("its own");
+
+		first.set(0);
+
+		await().atMost(PATIENCE).until(later::refusesWrites);
+		numbered.append("still booking");
 	}
 
 	@Test

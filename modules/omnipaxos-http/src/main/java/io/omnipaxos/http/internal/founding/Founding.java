@@ -75,6 +75,8 @@ public final class Founding {
 
 	private volatile boolean started;
 
+	private volatile long startedAt;
+
 	private final SecondCluster second;
 
 	/** Why this node takes no writes, or {@code null} if it does. */
@@ -392,6 +394,7 @@ public final class Founding {
 	}
 
 	private void start(ClusterConfig cluster, Map<Long, String> addresses) {
+		this.startedAt = now();
 		this.started = true;
 		Map<NodeId, String> found = addresses.entrySet()
 			.stream()
@@ -411,7 +414,7 @@ public final class Founding {
 		}
 		return Member.of(this.node.configuration(), this.node.transport().addresses(), this.node.logs(),
 				this.node.logs().stream().map(ReplicatedLog::status).anyMatch(this::isBound),
-				this.second.prevailing(now()), !this.node.isInMemory());
+				this.second.prevailing(now()), !this.node.isInMemory(), now() - this.startedAt);
 	}
 
 	/** A disk returns to the cluster in which it has promised, even without an entry. */

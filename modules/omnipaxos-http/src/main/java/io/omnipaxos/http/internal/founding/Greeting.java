@@ -88,9 +88,11 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 	 * releases
 	 * @param disk whether the storage of the member outlives its process; {@code null} if
 	 * that is not known
+	 * @param age for how many milliseconds the member has run in this cluster, if it has
+	 * found it itself; {@code null} otherwise, and from earlier releases
 	 */
 	record Member(Map<String, String> logs, int configurationId, Map<Long, String> voters, boolean serves,
-			boolean holds, String second, @Nullable Long entries, @Nullable Boolean disk) {
+			boolean holds, String second, @Nullable Long entries, @Nullable Boolean disk, @Nullable Long age) {
 
 		Member {
 			logs = Map.copyOf(logs);
@@ -99,7 +101,7 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 		}
 
 		static Member of(ClusterConfig present, Map<NodeId, String> addresses, Collection<ReplicatedLog<?>> logs,
-				boolean holds, String second, boolean disk) {
+				boolean holds, String second, boolean disk, @Nullable Long age) {
 			Map<String, String> identities = new TreeMap<>();
 			logs.forEach((log) -> identities.put(log.name(), log.place(0).log()));
 			identities.values().removeIf(String::isEmpty);
@@ -109,12 +111,18 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 						.stream()
 						.collect(Collectors.toMap(NodeId::value, (voter) -> addresses.getOrDefault(voter, ""))),
 					statuses.isEmpty() || statuses.stream().anyMatch((log) -> log.connectivity().leader()), holds,
-					second, statuses.stream().mapToLong(Member::length).sum(), disk);
+					second, statuses.stream().mapToLong(Member::length).sum(), disk, age);
 		}
 
 		/** Returns a cluster that has not started. */
 		static Member empty(ClusterConfig first) {
-			return of(first, Map.of(), List.of(), false, "", false);
+			return of(first, Map.of(), List.of(), false, "", false, null);
+		}
+
+		/** Returns this cluster as one that no other has to yield to, or may join. */
+		Member yieldingTo(String address) {
+			return new Member(this.logs, this.configurationId, this.voters, false, this.holds, address, this.entries,
+					this.disk, this.age);
 		}
 
 		/** A member that is catching up must not make its cluster look small. */

@@ -46,7 +46,10 @@ final class SecondCluster {
 		if (order != 0 && other.serves()) {
 			((order > 0) ? this.prevailing : this.yielding).put(address, now);
 		}
-		else if (!another && !other.second().isEmpty()) {
+		else if (!other.second().isEmpty() && another) {
+			this.yielding.put(address, now);
+		}
+		else if (!other.second().isEmpty()) {
 			this.told.put(other.second(), now);
 		}
 		return another;
@@ -70,13 +73,13 @@ final class SecondCluster {
 					.formatted(this.cluster, address);
 	}
 
-	/** Returns a warning if the other cluster takes no writes, or {@code null}. */
+	/** Returns a warning if the other cluster has to yield, or {@code null}. */
 	synchronized @Nullable String warning(long now) {
 		String address = first(this.yielding, now);
 		return address.isEmpty() ? null
-				: ("Two clusters are called '%s'. The other one, at %s, takes no writes while this one answers, unless"
-						+ " its settings name its nodes. Copy what only that one has, stop its instances, and empty their"
-						+ " disks if they have any: they join this one when they start again")
+				: ("Two clusters are called '%s'. The other one, at %s, has to yield to this one. Copy what only that"
+						+ " one has, stop its instances, and empty their disks if they have any: they join this one when they"
+						+ " start again, with discovery and without a fixed node ID")
 					.formatted(this.cluster, address);
 	}
 

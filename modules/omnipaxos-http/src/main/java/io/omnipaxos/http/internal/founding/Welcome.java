@@ -25,22 +25,22 @@ public final class Welcome {
 
 	private final TransportHandler handler;
 
-	private final @Nullable NewCluster newCluster;
+	private final @Nullable OtherCluster other;
 
 	/**
 	 * Creates the answers of a node.
 	 * @param exchange carries greetings
 	 * @param directory the node and its peers
 	 * @param handler the node
-	 * @param newCluster notices a running cluster of the same name, or {@code null} if
-	 * the cluster of this node is not new
+	 * @param other notices another cluster of the same name, or {@code null} if this node
+	 * does not look for one
 	 */
 	public Welcome(GreetingExchange exchange, PeerDirectory directory, TransportHandler handler,
-			@Nullable NewCluster newCluster) {
+			@Nullable OtherCluster other) {
 		this.exchange = exchange;
 		this.directory = directory;
 		this.handler = handler;
-		this.newCluster = newCluster;
+		this.other = other;
 	}
 
 	/** Answers a greeting. */
@@ -56,11 +56,9 @@ public final class Welcome {
 		LocalNode self = this.directory.self();
 		Map<NodeId, String> addresses = this.directory.whereabouts();
 		Member own = Member.of(this.directory.configuration(), addresses, this.handler.logs(), true, "",
-				!self.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX));
-		if (this.newCluster != null) {
-			this.newCluster.greeted(greeting, own);
-		}
-		return Greeting.ofNumbered(self.pid(), addresses.getOrDefault(self.pid(), ""), own);
+				!self.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX), null);
+		return Greeting.ofNumbered(self.pid(), addresses.getOrDefault(self.pid(), ""),
+				(this.other != null) ? this.other.greeted(greeting, own) : own);
 	}
 
 }

@@ -21,7 +21,7 @@ class SecondClusterTests {
 	}
 
 	private static Member member(Map<String, String> logs, @Nullable Long entries) {
-		return new Member(logs, 1, Map.of(), true, true, "", entries, null);
+		return new Member(logs, 1, Map.of(), true, true, "", entries, null, null);
 	}
 
 	@Test
@@ -38,8 +38,8 @@ class SecondClusterTests {
 	/** Its disk has promised in a founding of which nothing else is left. */
 	@Test
 	void aMemberWithoutEntriesNoticesOtherVotersInItsConfiguration() {
-		Member own = new Member(Map.of(), 1, Map.of(1L, "", 2L, ""), false, true, "", 0L, true);
-		Member other = new Member(LOWER.logs(), 1, Map.of(2L, "", 3L, ""), true, true, "", 5L, true);
+		Member own = new Member(Map.of(), 1, Map.of(1L, "", 2L, ""), false, true, "", 0L, true, null);
+		Member other = new Member(LOWER.logs(), 1, Map.of(2L, "", 3L, ""), true, true, "", 5L, true, null);
 
 		assertThat(this.clusters.receive("at 3", own, other, 0)).isTrue();
 		assertThat(this.clusters.objection(0)).contains("empty their disks");
@@ -48,8 +48,9 @@ class SecondClusterTests {
 	/** The new member is still fetching the log that all of them have. */
 	@Test
 	void aLogWithOnlySomeOfTheVotersMakesNoSecondCluster() {
-		Member own = new Member(Map.of("words", "9"), 4, Map.of(1L, "", 2L, "", 3L, ""), true, true, "", 5L, false);
-		Member joined = new Member(Map.of("dropped", "7"), 4, Map.of(3L, ""), true, true, "", 8L, false);
+		Member own = new Member(Map.of("words", "9"), 4, Map.of(1L, "", 2L, "", 3L, ""), true, true, "", 5L, false,
+				null);
+		Member joined = new Member(Map.of("dropped", "7"), 4, Map.of(3L, ""), true, true, "", 8L, false, null);
 
 		assertThat(this.clusters.receive("at 4", own, joined, 0)).isFalse();
 		assertThat(this.clusters.objection(0)).isNull();
@@ -72,8 +73,16 @@ class SecondClusterTests {
 	}
 
 	@Test
+	void aLargerClusterThatYieldsIsOnlyReported() {
+		this.clusters.receive("at 2", member(LOWER.logs(), 1L), member(HIGHER.logs(), 9L).yieldingTo("at 1"), 0);
+
+		assertThat(this.clusters.objection(0)).isNull();
+		assertThat(this.clusters.warning(0)).contains("at 2");
+	}
+
+	@Test
 	void membersTellEachOther() {
-		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", null, null);
+		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", null, null, null);
 
 		assertThat(this.clusters.receive("at 2", HIGHER, informed, 0)).isFalse();
 		assertThat(this.clusters.objection(0)).contains("at 1");
@@ -83,7 +92,7 @@ class SecondClusterTests {
 
 	@Test
 	void aClusterWithoutAMajorityStopsNoOther() {
-		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", null, null);
+		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", null, null, null);
 
 		assertThat(this.clusters.receive("at 1", HIGHER, cutOff, 0)).isTrue();
 		assertThat(this.clusters.objection(0)).isNull();
