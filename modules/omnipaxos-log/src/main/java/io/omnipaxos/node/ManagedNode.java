@@ -320,7 +320,16 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * after a timeout
 	 */
 	public CompletableFuture<Void> handOverVote() {
-		return this.runtime.hasStarted() ? Callbacks.apart(this.runtime.changes().leave())
+		return handOverVote(Duration.ofSeconds(20));
+	}
+
+	/**
+	 * Does the same as {@link #handOverVote()}, which assumes a timeout of 20 seconds.
+	 * @param timeout when the caller stops this node anyway. For three quarters of it,
+	 * the last voter of a log in memory waits until a possible successor has a copy
+	 */
+	public CompletableFuture<Void> handOverVote(Duration timeout) {
+		return this.runtime.hasStarted() ? Callbacks.apart(this.runtime.changes().leave(timeout))
 				: CompletableFuture.completedFuture(null);
 	}
 
@@ -336,7 +345,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/**
 	 * Tells this node whether another one is starting that has not joined the cluster
-	 * yet. While one is, the last node with logs in memory waits for it in
+	 * yet. While one is, the last node with a log in memory waits for it in
 	 * {@link #handOverVote()}. Does nothing before the start of this node.
 	 */
 	public void expectSuccessor(boolean expected) {

@@ -96,7 +96,7 @@ final class NetworkFormation implements ClusterFormation {
 
 	@Override
 	public CompletableFuture<Void> leave(OmniPaxosNode node) {
-		return node.handOverVote().copy().orTimeout(this.voteTimeout.toMillis(), TimeUnit.MILLISECONDS);
+		return node.handOverVote(this.voteTimeout).copy().orTimeout(this.voteTimeout.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/** {@link VoteAfterStart} takes a vote again. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a node whose settings name its cluster yields to another cluster that
  * greets it. Without a discovery, it can't tell a greeting that is meant for it from one
- * for the former owner of its address. So a new node yields at once, as it has little to
+ * for an instance that had its address. So a new node yields at once, as it has little to
  * lose, and any other only if the greetings last.
  * <p>
  * Time is given in milliseconds. For one thread.

@@ -76,6 +76,7 @@ final class AddedLogs {
 		for (Replica replica : untouched) {
 			String log = replica.view().log();
 			if (stopSign != null && named.contains(log)) {
+				this.context.known().begins(log);
 				replica.command((core) -> core.begin(stopSign));
 			}
 			else if (!LogReport.of(replica).waits()) {

@@ -40,8 +40,8 @@ final class Autopilot {
 	private static final Duration PROPOSING = Duration.ofSeconds(1);
 
 	/**
-	 * An obstacle that passes within this time is not logged. A voter that the majority
-	 * needs waits no longer for a copy.
+	 * An obstacle that passes within this time is not logged. A voter of an earlier
+	 * release waits no longer for a copy.
 	 */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -93,8 +93,8 @@ final class Autopilot {
 	}
 
 	private @Nullable Presence presence() {
-		return this.candidacy.isPresent()
-				? new Presence(this.candidacy.stops(), this.choosing || isChanging(), this.missed.millis()) : null;
+		return this.candidacy.isPresent() ? new Presence(this.candidacy.stops(), this.choosing || isChanging(),
+				this.missed.millis(), this.candidacy.offered()) : null;
 	}
 
 	/** A leader also completes a change that the previous one has begun. */
@@ -235,9 +235,8 @@ final class Autopilot {
 		if (!this.context.known().areKnownTo(next.nodes(), holders.answers())) {
 			return Obstacle.passing(this.context.names(next.nodes()) + " have not stored which logs exist");
 		}
-		List<String> uncopied = holders.uncopied(present, next);
-		// A voter that is killed while it waits must not take the other logs with it.
-		if (!uncopied.isEmpty() && (holders.keepMajority(present) || !isOutOfPatience())) {
+		List<String> uncopied = holders.uncopied(present, next, !isOutOfPatience());
+		if (!uncopied.isEmpty()) {
 			return Obstacle.passing("no successor has copied the logs " + uncopied);
 		}
 		ClusterConfig step = next;

@@ -1,11 +1,11 @@
 package io.omnipaxos.node.internal.members;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -38,14 +38,14 @@ final class Candidacy {
 
 	private final MissedVoters missed;
 
-	/** The last answer of each node during the hand-over, however old. */
-	private final Map<NodeId, Answer> heard = new HashMap<>();
-
 	private volatile boolean starts;
 
 	private volatile boolean expectsSuccessor;
 
 	private volatile long stopNanos;
+
+	/** How long the hand-over waits for copies. */
+	private volatile Duration patience = Duration.ZERO;
 
 	private boolean ended;
 
@@ -95,14 +95,35 @@ final class Candidacy {
 	}
 
 	/**
+	 * Returns the logs that a successor may want to copy before this node stops: one that
+	 * has not joined or not answered yet, or whose release has the log, even if it is out
+	 * of reach now.
+	 */
+	Set<String> offered() {
+		if (!stops() || Duration.ofNanos(System.nanoTime() - this.stopNanos).compareTo(this.patience) >= 0) {
+			return Set.of();
+		}
+		Map<NodeId, Answer> heard = this.context.survey().heard();
+		boolean unknown = this.expectsSuccessor || !heard.keySet().containsAll(this.context.others());
+		return this.context.replicas()
+			.stream()
+			.map((replica) -> replica.view().log())
+			.filter((log) -> unknown || heard.values().stream().anyMatch((answer) -> answer.needs(log)))
+			.collect(Collectors.toSet());
+	}
+
+	/**
 	 * Tells the others that this node stops, so that another one votes instead.
+	 * @param timeout when it stops anyway. The last quarter is for the other logs, which
+	 * may lose their majority if it still has its vote then
 	 * @return future that completes when the cluster no longer needs this node
 	 */
-	synchronized CompletableFuture<Void> leave() {
+	synchronized CompletableFuture<Void> leave(Duration timeout) {
 		CompletableFuture<Void> open = this.handOver;
 		if (open == null) {
 			open = this.ended ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
 			this.stopNanos = System.nanoTime();
+			this.patience = timeout.minus(timeout.dividedBy(4));
 			this.handOver = open;
 		}
 		return open;
@@ -112,8 +133,8 @@ final class Candidacy {
 	synchronized void end() {
 		this.ended = true;
 		CompletableFuture<Void> open = this.handOver;
-		if (open != null) {
-			open.complete(null);
+		if (open != null && !open.isDone()) {
+			finish(open, new LogHolders(this.context));
 		}
 	}
 
@@ -124,8 +145,6 @@ final class Candidacy {
 		}
 		if (open != this.announced) {
 			this.announced = open;
-			this.heard.clear();
-			this.heard.putAll(this.context.survey().answers());
 			// Nodes that answer from now on know about the stop.
 			this.context.survey().forget();
 		}
@@ -133,14 +152,10 @@ final class Candidacy {
 		// Before the answers are read: one that arrives in between would be missed.
 		boolean answered = !this.context.awaitsAnswers(this.context.others());
 		LogHolders holders = new LogHolders(this.context);
-		this.heard.putAll(holders.answers());
 		ClusterConfig present = this.context.present();
-		if (isLast(present, holders.answers()) || (answered && keepsVote(present, holders.answers()))) {
-			open.complete(null);
-		}
-		else if (answered && isReplaced(present, holders) && endDroppedLogs(present, holders)) {
-			warnOfDroppedLogs(holders);
-			open.complete(null);
+		if (isLast(present, holders.answers()) || (answered && (keepsVote(present, holders.answers())
+				|| (isReplaced(present, holders) && endDroppedLogs(present, holders))))) {
+			finish(open, holders);
 		}
 	}
 
@@ -215,7 +230,7 @@ final class Candidacy {
 	 * @return whether the voters know it
 	 */
 	private boolean endDroppedLogs(ClusterConfig present, LogHolders holders) {
-		List<Replica> ending = this.context.replicas().stream().filter((log) -> holders.ends(log, this.heard)).toList();
+		List<Replica> ending = this.context.replicas().stream().filter(holders::ends).toList();
 		if (!ending.isEmpty() && holders.lacksAnswer()) {
 			return false;
 		}
@@ -223,14 +238,19 @@ final class Candidacy {
 		return ending.isEmpty() || this.context.known().areKnownTo(present.nodes(), holders.answers());
 	}
 
-	private void warnOfDroppedLogs(LogHolders holders) {
-		for (Replica replica : this.context.replicas()) {
-			String log = replica.view().log();
-			if (!holders.isKept(log) && replica.view().indexes().decided() > 0 && !hasDisk(this.self)) {
-				logger.warn("Log {} ends with this node: it is in memory, and no node that stays has a copy. A"
-						+ " release that has this log can only start it empty", log);
-			}
+	/** Ends the hand-over, and warns of the logs that it has not saved. */
+	private synchronized void finish(CompletableFuture<Void> open, LogHolders holders) {
+		List<String> lost = this.context.replicas()
+			.stream()
+			.filter((replica) -> replica.view().indexes().decided() > 0)
+			.map((replica) -> replica.view().log())
+			.filter((log) -> !holders.isKept(log))
+			.toList();
+		if (!open.isDone() && !lost.isEmpty() && !hasDisk(this.self)) {
+			logger.warn("The logs {} are in memory, and no node that stays has reported a copy. Unless one out of reach"
+					+ " has them, their entries are lost when this node stops", lost);
 		}
+		open.complete(null);
 	}
 
 }

@@ -76,6 +76,14 @@ final class KnownLogs {
 		return count % 2 == 1;
 	}
 
+	/** Warns if a log that begins has had an end. */
+	void begins(String log) {
+		if (this.counts.getOrDefault(log, 0) > 1 && this.repetitions.isDue(NodeId.NONE, "begins " + log)) {
+			logger.warn("Log {} starts empty. An earlier release had it, and its entries have ended with the last node"
+					+ " that had them", log);
+		}
+	}
+
 	/** Records that a log exists, unless more is known of it. */
 	void presume(String log) {
 		this.counts.putIfAbsent(log, 1);

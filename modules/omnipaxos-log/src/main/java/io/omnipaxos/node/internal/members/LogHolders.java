@@ -180,27 +180,26 @@ final class LogHolders {
 	}
 
 	/**
-	 * Returns the logs that would end with voters in memory that stop, although a node
-	 * that stays needs them. That one has to copy them first, and can only do so from a
+	 * Returns the logs that would end with voters in memory that stop, although these
+	 * wait for a successor. That one has to copy them first, and can only do so from a
 	 * voter.
+	 * @param patient whether voters of earlier releases wait, which don't say so
 	 */
-	List<String> uncopied(ClusterConfig present, ClusterConfig next) {
+	List<String> uncopied(ClusterConfig present, ClusterConfig next, boolean patient) {
 		Set<NodeId> disks = this.context.withDisks(present.nodes());
 		return answersOf(present.nodes().stream().filter((voter) -> !disks.contains(voter)).toList()).stream()
 			.filter(Answer::stops)
-			.flatMap((answer) -> answer.stored().stream())
-			.filter((log) -> !holds(next.nodes(), log) && (isNeeded(log, this.answers) || lacksAnswer()))
+			.flatMap((voter) -> voter.stored().stream().filter((log) -> {
+				Set<String> offered = voter.offered();
+				return (offered != null) ? offered.contains(log) : patient && isNeeded(log, this.answers);
+			}))
+			.filter((log) -> !holds(next.nodes(), log))
 			.distinct()
 			.toList();
 	}
 
-	/**
-	 * Returns whether the release of a node that stays, and can get a vote, has a log.
-	 */
 	private static boolean isNeeded(String log, Map<NodeId, Answer> answers) {
-		return answers.values()
-			.stream()
-			.anyMatch((answer) -> answer.isCandidate() && !answer.stops() && answer.knows(log));
+		return answers.values().stream().anyMatch((answer) -> answer.needs(log));
 	}
 
 	/** A node that is connected and silent may need any log. A new JVM is often slow. */
@@ -210,22 +209,15 @@ final class LogHolders {
 			.anyMatch((node) -> !this.answers.containsKey(node) && this.context.isConnected(node));
 	}
 
-	/** Returns whether the voters keep a majority after those that stop have ended. */
-	boolean keepMajority(ClusterConfig present) {
-		return answersOf(present.nodes()).stream().filter((answer) -> !answer.stops()).count() >= present
-			.prepareQuorum();
-	}
-
 	/**
 	 * Returns whether a log certainly ends, and no node will miss its entries: it is in
 	 * memory, and all its voters stop.
-	 * @param heard the last answer of each node, even if that node is now disconnected
 	 */
-	boolean ends(Replica replica, Map<NodeId, Answer> heard) {
+	boolean ends(Replica replica) {
 		String log = replica.view().log();
 		ClusterConfig own = replica.view().status().configuration();
 		List<Answer> voters = answersOf(own.nodes());
-		boolean missed = replica.view().indexes().decided() > 0 && isNeeded(log, heard);
+		boolean missed = replica.view().indexes().decided() > 0 && isNeeded(log, this.context.survey().heard());
 		return !LogReport.isUntouched(replica) && !isKept(log) && !missed
 				&& this.context.withDisks(own.nodes()).isEmpty() && voters.size() == own.nodes().size()
 				&& voters.stream().allMatch((voter) -> {

@@ -239,13 +239,15 @@ public final class MemberChanges {
 
 	/**
 	 * Has another node vote instead of this one.
+	 * @param timeout when it stops anyway
 	 * @return future that completes when this node may stop
 	 */
-	public CompletableFuture<Void> leave() {
-		return (this.autopilot != null) ? this.autopilot.candidacy().leave() : CompletableFuture.completedFuture(null);
+	public CompletableFuture<Void> leave(Duration timeout) {
+		return (this.autopilot != null) ? this.autopilot.candidacy().leave(timeout)
+				: CompletableFuture.completedFuture(null);
 	}
 
-	/** Lets this node get a vote, after its start or after {@link #leave()}. */
+	/** Lets this node get a vote, after its start or after {@link #leave}. */
 	public void acceptVote() {
 		if (this.autopilot != null) {
 			this.autopilot.candidacy().accept();

@@ -65,8 +65,10 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 * @param changes whether it is changing the members, which may give a vote to a node
 	 * that has begun to stop since
 	 * @param missed voters that it can't reach, by pid, and for how many milliseconds
+	 * @param offered logs for whose successor the node is willing to wait while it stops;
+	 * {@code null} from earlier releases
 	 */
-	record Presence(boolean stops, boolean changes, Map<Long, Long> missed) {
+	record Presence(boolean stops, boolean changes, Map<Long, Long> missed, @Nullable Set<String> offered) {
 
 		Presence {
 			missed = Map.copyOf(missed);

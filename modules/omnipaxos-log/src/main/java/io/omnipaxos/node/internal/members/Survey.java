@@ -56,6 +56,9 @@ final class Survey {
 
 	private final Map<NodeId, Asked> asked = new ConcurrentHashMap<>();
 
+	/** The last answer of each node, however old. */
+	private final Map<NodeId, Answer> heard = new ConcurrentHashMap<>();
+
 	private Map<Long, String> introduced = Map.of();
 
 	private volatile Supplier<@Nullable Presence> presence = () -> null;
@@ -113,6 +116,7 @@ final class Survey {
 	private void stops(NodeId node, NodeReport report) {
 		Asked before = this.asked.getOrDefault(node, Asked.NEVER);
 		this.asked.put(node, before.answered(report, lengths(), System.nanoTime() + PAUSE.toNanos()));
+		this.heard.put(node, new Answer(report, Map.of()));
 		this.whenOneStops.run();
 	}
 
@@ -166,8 +170,11 @@ final class Survey {
 				this.known.learn(report);
 			}
 			// Unless the question was forgotten meanwhile.
-			this.asked.replace(node, waiting,
+			boolean current = this.asked.replace(node, waiting,
 					(report != null) ? before.answered(report, lengths, next) : before.silent(next));
+			if (current && report != null) {
+				this.heard.put(node, new Answer(report, lengths));
+			}
 		});
 	}
 
@@ -199,6 +206,11 @@ final class Survey {
 		return answers;
 	}
 
+	/** Returns the last answer of each other node, even if that is now out of reach. */
+	Map<NodeId, Answer> heard() {
+		return Map.copyOf(this.heard);
+	}
+
 	/** Returns whether a node has neither answered nor failed to. */
 	boolean awaits(NodeId node) {
 		Asked state = this.asked.getOrDefault(node, Asked.NEVER);
@@ -221,6 +233,7 @@ final class Survey {
 	/** Removes the answers of all nodes but these. */
 	void retain(Set<NodeId> nodes) {
 		this.asked.keySet().retainAll(nodes);
+		this.heard.keySet().retainAll(nodes);
 	}
 
 	/**
@@ -273,6 +286,17 @@ final class Survey {
 		boolean stops() {
 			Presence presence = this.report.presence();
 			return presence != null && presence.stops();
+		}
+
+		/** Returns whether the node stays, can get a vote, and its release has a log. */
+		boolean needs(String log) {
+			return isCandidate() && !stops() && knows(log);
+		}
+
+		/** Returns {@link Presence#offered()}. */
+		@Nullable Set<String> offered() {
+			Presence presence = this.report.presence();
+			return (presence != null) ? presence.offered() : null;
 		}
 
 		/** Returns whether the node is changing the members. */

@@ -255,7 +255,7 @@ final class Pod {
 		work("stop", () -> {
 			OmniPaxosNode stopped = this.node;
 			if (stopped != null) {
-				await(stopped.handOverVote(), VOTE_TIMEOUT);
+				await(stopped.handOverVote(VOTE_TIMEOUT), VOTE_TIMEOUT);
 				stopped.stop(Duration.ofSeconds(5));
 			}
 			ended.complete(null);

@@ -1,0 +1,240 @@
+package io.omnipaxos.node;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+import io.omnipaxos.core.model.NodeId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.node.TestCluster.TEXTS;
+import static io.omnipaxos.node.TestCluster.resultOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** The last voter of a log in memory stops, while the other voters lack the log. */
+@Timeout(120)
+@Tag("full")
+@ResourceLock(Resources.SYSTEM_ERR)
+class LastVoterTests extends DroppedLogFixture {
+
+	private static final Duration LONG = Duration.ofHours(1);
+
+	private static final String LAST_COPY = "wishes] are in memory, and no node that stays has reported a copy";
+
+	private final PrintStream err = System.err;
+
+	private final ByteArrayOutputStream logged = new ByteArrayOutputStream();
+
+	@BeforeEach
+	void recordWarnings() {
+		System.setErr(new PrintStream(this.logged, true, StandardCharsets.UTF_8));
+	}
+
+	@AfterEach
+	void printWarnings() {
+		System.setErr(this.err);
+		this.err.print(this.logged.toString(StandardCharsets.UTF_8));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theLastVoterOfALogWaitsUntilItsSuccessorHasCopiedIt(boolean answers) {
+		rollBackToOneNode();
+		joinWithoutACopy((log) -> log.equals(WISHES.name()) || (!answers && log.equals(QUESTIONS)), 3, 4, 5);
+
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		assertWaits(handOver, answers ? 10 : 3);
+		this.lost = (log) -> false;
+		resultOf(handOver);
+		kill(3);
+
+		assertKept(SLOW);
+		write(SLOW, WISHES);
+	}
+
+	/** Only node 3 has the last entry. */
+	@Test
+	void theLastVoterOfALogWaitsForASuccessorThatFallsSilentWithAPartOfIt() {
+		rollBackToOneNode();
+		startWithoutAVote(SLOW);
+		assertKept(SLOW);
+		awaitSlowNodeAt(3, 4, 5);
+		this.lost = WISHES.name()::equals;
+		resultOf(node(3).log(WISHES).append("last"));
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		awaitVoters(3, WISHES, SLOW);
+
+		this.lost = (log) -> !log.equals(TEXTS.name());
+		assertWaits(handOver, 4);
+		this.lost = (log) -> false;
+		leave(3);
+
+		write(SLOW, WISHES);
+		assertThat(node(SLOW).log(WISHES).readDecidedSuffix(0).orElseThrow().toString()).contains("last");
+	}
+
+	/** Node 4 has no majority without node 3. */
+	private void needLastVoterAndJoinWithoutACopy() {
+		rollBackToOneNode();
+		leave(5);
+		awaitVoters(4, TEXTS, 3, 4);
+		joinWithoutACopy(WISHES.name()::equals, 3, 4);
+	}
+
+	@Test
+	void theLastVoterOfALogAlsoWaitsIfTheOtherLogsNeedIt() {
+		needLastVoterAndJoinWithoutACopy();
+
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		await().during(Duration.ofSeconds(6)).until(() -> !handOver.isDone());
+		this.lost = (log) -> false;
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	@Test
+	void aLogThatItsSuccessorCouldNotCopyInTimeIsMissing() {
+		needLastVoterAndJoinWithoutACopy();
+
+		resultOf(node(3).handOverVote(Duration.ofSeconds(1)));
+		kill(3);
+
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+		this.lost = (log) -> false;
+		write(4, TEXTS);
+		awaitMissing(SLOW);
+	}
+
+	@Test
+	void theLastVoterOfALogWaitsForASuccessorThatIsCutOff() {
+		cutOffSuccessor();
+
+		assertWaits(node(3).handOverVote(LONG), 4);
+		this.cluster.network().healAll();
+		this.lost = (log) -> false;
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	@Test
+	void aLogWhoseSuccessorStaysCutOffIsMissing() {
+		cutOffSuccessor();
+
+		resultOf(node(3).handOverVote(Duration.ZERO));
+		kill(3);
+
+		this.lost = (log) -> false;
+		awaitMissing(SLOW);
+	}
+
+	/** Node 3 has had an answer of its successor, but none of its latest questions. */
+	private void cutOffSuccessor() {
+		rollBackToOneNode();
+		joinWithoutACopy(WISHES.name()::equals, 3, 4, 5);
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		assertWaits(handOver, 10);
+		this.cluster.network().isolate(new NodeId(SLOW));
+		assertWaits(handOver, 3);
+		node(3).acceptVote();
+	}
+
+	@Test
+	void theLastVoterOfALogWaitsForASuccessorThatHasNotJoinedYet() {
+		rollBackToOneNode();
+		node(3).expectSuccessor(true);
+
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		await().during(Duration.ofSeconds(1)).until(() -> !handOver.isDone());
+		startWithoutAVote(SLOW);
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	@Test
+	void aLogThatHasEndedInOrderStartsEmptyWithAWarning() {
+		rollBackToOneNode();
+		leave(3);
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+
+		deployAgain();
+
+		write(6, WISHES);
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains("Log wishes starts empty");
+	}
+
+	@Test
+	void aVoterThatStopsBeforeItsHandOverHasEndedWarns() {
+		rollBackToOneNode();
+		joinWithoutACopy(WISHES.name()::equals, 3, 4, 5);
+		assertWaits(node(3).handOverVote(LONG), 3);
+
+		node(3).stop(Duration.ZERO);
+
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+	}
+
+	@Test
+	void votersThatStopTogetherWarn() {
+		start(WITH, 1, 2, 3);
+		write(1, WISHES);
+
+		LongStream.of(1, 2, 3).mapToObj((pid) -> node(pid).handOverVote()).toList().forEach(TestCluster::resultOf);
+
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+	}
+
+	private void joinWithoutACopy(Predicate<String> lostLogs, long... voters) {
+		this.lost = lostLogs;
+		startWithoutAVote(SLOW);
+		write(SLOW, TEXTS);
+		awaitSlowNodeAt(voters);
+	}
+
+	/** A voter waits for a node that is connected, however late that one answers. */
+	private void awaitSlowNodeAt(long... voters) {
+		for (long voter : voters) {
+			await().until(() -> node(voter).transport().connections().get(new NodeId(SLOW)),
+					(connection) -> connection != null && connection.connected());
+		}
+	}
+
+	/**
+	 * A question follows the answer to the previous one, or its timeout. After two
+	 * timeouts, a node counts as silent.
+	 */
+	private void assertWaits(CompletableFuture<Void> handOver, int moreQuestions) {
+		int enough = this.questions.get() + moreQuestions;
+		await().until(() -> handOver.isDone() || this.questions.get() >= enough);
+		assertThat(handOver).isNotDone();
+	}
+
+	@Test
+	void theLastVoterOfALogHandsItToANodeThatIsStarting() {
+		rollBackToOneNode();
+		start(WITHOUT, 6);
+		startWithoutAVote(7);
+		assertKept(7);
+
+		leave(3);
+
+		assertKept(7);
+		write(7, WISHES);
+	}
+
+}
