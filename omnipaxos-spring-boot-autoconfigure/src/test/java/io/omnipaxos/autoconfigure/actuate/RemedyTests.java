@@ -126,7 +126,7 @@ class RemedyTests {
 		this.others.forEach((node) -> node.stop(Duration.ZERO));
 		await().atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(ReportedHealth.of(this.context).getDetails().toString()).contains(
-					"Don't restart this node", "most decided entries", "entries of this log", ALONE, Remedies.SECRET));
+					"Don't restart this node", "most decided entries", "needs a restart", ALONE, Remedies.SECRET));
 	}
 
 	private void assertContinues() {
