@@ -148,7 +148,9 @@ final class EffectNeeds {
 		}
 	}
 
-	/** The state will receive the entries of the log now. */
+	/**
+	 * The state will receive the entries of the log now. Called before its thread starts.
+	 */
 	void begin() {
 		if (this.begin < 0 && !this.log.instances().isShared()) {
 			this.begin = Math.max(this.log.indexes().decided(), 0);

@@ -137,6 +137,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 			sealed(status.indexes().decided());
 		}
 		decided(view.indexes().decided());
+		if (this.state != null) {
+			this.state.begin(this);
+		}
 		this.thread.start();
 	}
 
@@ -190,10 +193,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	}
 
 	private void follow() {
-		if (this.state != null) {
-			this.state.begin(this);
-		}
-		else if (this.followingState) {
+		if (this.followingState) {
 			this.listener.deliver(new LogEntry.Trimmed<>(0), this.position);
 		}
 		while (true) {

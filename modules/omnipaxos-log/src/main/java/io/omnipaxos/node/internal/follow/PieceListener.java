@@ -14,7 +14,8 @@ public interface PieceListener<T> extends LogListener<T> {
 
 	/**
 	 * Called first, because there may be no entries for a long time, and the caller of
-	 * {@code follow} may not have the subscription yet.
+	 * {@code follow} may not have the subscription yet. The thread that starts the
+	 * subscription calls it, so when a node starts, the log has not grown yet.
 	 */
 	void begin(Subscription own);
 
