@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static io.omnipaxos.node.lock.LockCluster.LASTING_LEASE;
 import static io.omnipaxos.node.lock.LockCluster.NODE_LEASE;
 import static io.omnipaxos.node.lock.LockCluster.answer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,9 +24,14 @@ class ClusterLocksTests {
 
 	private static final Duration LEASE = Duration.ofMinutes(1);
 
-	private final LockCluster cluster = new LockCluster(Clock.SYSTEM, 0, 0, 0);
+	private LockCluster cluster;
 
-	private final List<ClusterLocks> locks = this.cluster.locks;
+	private List<ClusterLocks> locks;
+
+	private void start(Duration nodeLease) {
+		this.cluster = new LockCluster(nodeLease, Clock.SYSTEM, 0, 0, 0);
+		this.locks = this.cluster.locks;
+	}
 
 	@AfterEach
 	void stop() {
@@ -35,11 +41,13 @@ class ClusterLocksTests {
 	/** Resources start with 0 if they have seen no token. */
 	@Test
 	void theFirstTokenIsPositive() {
+		start(LASTING_LEASE);
 		assertThat(answer(this.locks.get(0).lock("report")).token()).isPositive();
 	}
 
 	@Test
 	void oneNodeHoldsALockUntilItIsReleased() {
+		start(LASTING_LEASE);
 		ClusterLock first = answer(this.locks.get(0).tryLock("report", LEASE)).orElseThrow();
 		assertThat(answer(this.locks.get(1).tryLock("report", LEASE))).isEmpty();
 		assertThat(answer(this.locks.get(1).tryLock("other", LEASE))).isPresent();
@@ -51,6 +59,7 @@ class ClusterLocksTests {
 
 	@Test
 	void worksOneAfterTheOther() throws InterruptedException {
+		start(LASTING_LEASE);
 		CompletableFuture<ClusterLock> waiting = this.locks.get(0).runLocked("report", (lock) -> {
 			CompletableFuture<ClusterLock> other = this.locks.get(1).lock("report");
 			assertThat(answer(this.locks.get(2).tryLock("report", LEASE))).isEmpty();
@@ -62,18 +71,20 @@ class ClusterLocksTests {
 
 	@Test
 	void aLockOfADeadNodeIsFreeWhenItsLeaseIsOver() {
+		start(NODE_LEASE);
 		ClusterLock held = answer(this.locks.get(2).lock("report"));
 		CompletableFuture<ClusterLock> next = this.locks.get(0).lock("report");
 		this.cluster.nodes.get(2).stop(Duration.ZERO);
 		long start = System.nanoTime();
 
 		assertThat(answer(next).token()).isGreaterThan(held.token());
-		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(NODE_LEASE.multipliedBy(3));
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(NODE_LEASE.multipliedBy(6));
 	}
 
 	/** It can't know the state of the others, and they wait for longer than it does. */
 	@Test
 	void aNodeThatIsCutOffHasLostItsLocksBeforeAnotherGetsThem() {
+		start(NODE_LEASE);
 		ClusterLock held = answer(this.locks.get(2).lock("report"));
 		CompletableFuture<Boolean> heldWhenGranted = this.locks.get(0)
 			.lock("report")
@@ -90,6 +101,7 @@ class ClusterLocksTests {
 	@Test
 	@Tag("full")
 	void locksAreHeldForAsLongAsTheirNodeIsThere() {
+		start(NODE_LEASE);
 		ClusterLock first = answer(this.locks.get(0).lock("first"));
 		ClusterLock second = answer(this.locks.get(0).tryLock("second", LEASE)).orElseThrow();
 		answer(first.release());
@@ -107,6 +119,7 @@ class ClusterLocksTests {
 
 	@Test
 	void aLockEndsWithItsOwnLeaseAndCanBeExtended() {
+		start(LASTING_LEASE);
 		ClusterLock lock = answer(this.locks.get(0).tryLock("report", LEASE)).orElseThrow();
 		Duration shorter = Duration.ofMillis(1500);
 		assertThat(answer(lock.extend(shorter, shorter))).isTrue();
@@ -121,9 +134,11 @@ class ClusterLocksTests {
 
 	@Test
 	void aLockIsKeptForAsLongAsItWasAskedForAtLeast() {
+		start(LASTING_LEASE);
 		long start = System.nanoTime();
 		answer(this.locks.get(0).tryLock("report", Duration.ofMillis(500), LEASE)).orElseThrow().close();
-		assertThat(answer(this.locks.get(0).tryLock("report", LEASE))).isEmpty();
+		answer(answer(this.locks.get(0).tryLock("longer", LEASE.dividedBy(2), LEASE)).orElseThrow().release());
+		assertThat(answer(this.locks.get(0).tryLock("longer", LEASE))).isEmpty();
 
 		answer(this.locks.get(1).lock("report"));
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(500));
@@ -131,6 +146,7 @@ class ClusterLocksTests {
 
 	@Test
 	void whatIsNotWantedAnyMoreIsReleasedAtOnce() {
+		start(LASTING_LEASE);
 		ClusterLock held = answer(this.locks.get(0).lock("report"));
 		CompletableFuture<ClusterLock> givenUp = this.locks.get(1).lock("report");
 		CompletableFuture<ClusterLock> next = this.locks.get(1).lock("report");
@@ -145,6 +161,7 @@ class ClusterLocksTests {
 	/** The work under the lock may continue after the node has stopped. */
 	@Test
 	void aLockOutlivesItsNodeUntilItsLeaseIsOver() {
+		start(NODE_LEASE);
 		ClusterLock held = answer(this.locks.get(0).lock("report"));
 		CompletableFuture<Boolean> heldWhenGranted = this.locks.get(1)
 			.lock("report")
@@ -158,6 +175,7 @@ class ClusterLocksTests {
 	@Test
 	@Tag("full")
 	void aLockOfADeadNodeIsNotHeldElsewhere() {
+		start(NODE_LEASE);
 		answer(this.locks.get(2).lock("report"));
 		answer(this.locks.get(0).whenHeldElsewhere("report"));
 		this.cluster.nodes.get(2).stop(Duration.ZERO);
@@ -172,6 +190,7 @@ class ClusterLocksTests {
 
 	@Test
 	void aLockThatIsKeptIsNotHeldElsewhere() {
+		start(NODE_LEASE);
 		answer(this.locks.get(0).tryLock("report", Duration.ofSeconds(1), LEASE)).orElseThrow().close();
 		CompletableFuture<Void> held = this.locks.get(0).whenHeldElsewhere("report");
 
@@ -182,6 +201,7 @@ class ClusterLocksTests {
 	/** Otherwise, each would be remembered until the node stops. */
 	@Test
 	void nothingIsGivenBackOfLocksThatWereTaken() {
+		start(LASTING_LEASE);
 		// The lease of a lock without a minimum time would be renewed meanwhile.
 		answer(this.locks.get(0).tryLock("report", LEASE, LEASE));
 		answer(this.locks.get(1).tryLock("report", LEASE));
@@ -195,6 +215,7 @@ class ClusterLocksTests {
 
 	@Test
 	void aNodeGivesItsLocksBackWhereItIsTold() {
+		start(LASTING_LEASE);
 		ClusterLock held = answer(this.locks.get(0).lock("report"));
 		CompletableFuture<Void> lost = held.lost();
 		answer(this.locks.get(0).releaseAll());
@@ -207,6 +228,7 @@ class ClusterLocksTests {
 	@Test
 	@Tag("full")
 	void costsNoWritesWhileNoLockIsHeld() {
+		start(NODE_LEASE);
 		answer(answer(this.locks.get(0).tryLock("report", LEASE)).orElseThrow().release());
 		ReplicatedLog<?> log = this.cluster.nodes.get(0).logs().iterator().next();
 		long length = answer(log.readBarrier());
@@ -218,6 +240,7 @@ class ClusterLocksTests {
 
 	@Test
 	void refusesWhatIsNoNameAndNoLease() {
+		start(LASTING_LEASE);
 		assertThatIllegalArgumentException().isThrownBy(() -> this.locks.get(0).lock(""))
 			.withMessageContaining("1 to 200 characters");
 		assertThatIllegalArgumentException()

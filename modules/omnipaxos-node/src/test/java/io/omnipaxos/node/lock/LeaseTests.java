@@ -14,6 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static io.omnipaxos.node.lock.LockCluster.LASTING_LEASE;
 import static io.omnipaxos.node.lock.LockCluster.NODE_LEASE;
 import static io.omnipaxos.node.lock.LockCluster.answer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,7 +28,7 @@ class LeaseTests {
 	/** It has waited for some time, and has not seen that it got the lock. */
 	@Test
 	void aLockIsFreeWhoseCallerGivesUpWhenItIsGranted() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0)) {
+		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, 0)) {
 			ClusterLocks locks = cluster.locks.get(0);
 			CompletableFuture<ClusterLock> waiting = locks.lock("report").orTimeout(1, TimeUnit.MINUTES);
 			CompletableFuture<?> trying = locks.tryLock("other", LONG, LONG);
@@ -53,7 +54,7 @@ class LeaseTests {
 
 	@Test
 	void aLockStaysWithACallerWhoHasSeenIt() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0)) {
+		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, 0)) {
 			CompletableFuture<ClusterLock> asked = cluster.locks.get(0).lock("report");
 			ClusterLock lock = answer(asked);
 			CompletableFuture<ClusterLock> other = cluster.locks.get(0).lock("other");
@@ -69,11 +70,11 @@ class LeaseTests {
 
 	@Test
 	void aLockIsToldLostWhenTheLeaseIsOverThatItWasExtendedTo() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0)) {
+		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, 0)) {
 			ClusterLock lock = answer(cluster.locks.get(0).lock("report"));
 			CompletableFuture<Void> lost = lock.lost();
 			assertThat(answer(lock.extend(Duration.ZERO, LONG))).isTrue();
-			assertThat(answer(lock.extend(Duration.ZERO, Duration.ofMillis(500)))).isTrue();
+			assertThat(answer(lock.extend(Duration.ZERO, Duration.ofMillis(1500)))).isTrue();
 
 			answer(lost);
 			assertThat(lock.isHeld()).isFalse();
@@ -84,12 +85,12 @@ class LeaseTests {
 	/** The cluster may have granted it, and the answer may still arrive. */
 	@Test
 	void aShorterLeaseCountsBeforeTheClusterAnswers() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0, 0, 0)) {
+		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, 0, 0, 0)) {
 			ClusterLock lock = answer(cluster.locks.get(0).tryLock("report", LONG)).orElseThrow();
 			cluster.network.isolate(new NodeId(1));
 			CompletableFuture<Boolean> extended = lock.extend(Duration.ZERO, Duration.ofMillis(1));
 
-			Awaitility.await().atMost(NODE_LEASE.dividedBy(2)).until(() -> !lock.isHeld());
+			Awaitility.await().atMost(LASTING_LEASE.dividedBy(2)).until(() -> !lock.isHeld());
 			assertThat(extended).isNotDone();
 		}
 	}
@@ -99,7 +100,7 @@ class LeaseTests {
 	void aMachineThatWasSuspendedHoldsNothing() {
 		AtomicLong slept = new AtomicLong();
 		Clock clock = new Clock(System::nanoTime, () -> System.currentTimeMillis() + slept.get());
-		try (LockCluster cluster = new LockCluster(clock, 0)) {
+		try (LockCluster cluster = new LockCluster(NODE_LEASE, clock, 0)) {
 			ClusterLock lock = answer(cluster.locks.get(0).lock("report"));
 			ClusterLock kept = answer(cluster.locks.get(0).tryLock("kept", LONG, LONG)).orElseThrow();
 			assertThat(lock.isHeld() && kept.isHeld()).isTrue();
@@ -116,7 +117,7 @@ class LeaseTests {
 	@Test
 	@Tag("full")
 	void oneNodeHoldsALockThatIsExtendedTwiceAtOnce() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0, 0, 0)) {
+		try (LockCluster cluster = new LockCluster(NODE_LEASE, Clock.SYSTEM, 0, 0, 0)) {
 			ClusterLock held = answer(cluster.locks.get(0).tryLock("report", Duration.ofMillis(1), LONG)).orElseThrow();
 			CompletableFuture<Boolean> both = cluster.locks.get(1).lock("report").thenApply((next) -> held.isHeld());
 			held.extend(NODE_LEASE.multipliedBy(10), LONG);
@@ -130,7 +131,7 @@ class LeaseTests {
 
 	@Test
 	void oneNodeHoldsALockWhereClocksDiffer() {
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, -50, 0, 50)) {
+		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, -50, 0, 50)) {
 			for (int holder = 0; holder < 3; holder++) {
 				ClusterLock held = answer(cluster.locks.get(holder).lock("report"));
 				ClusterLocks others = cluster.locks.get((holder + 1) % 3);
@@ -151,7 +152,7 @@ class LeaseTests {
 	@Tag("full")
 	void aLockIsKeptForAsLongAsItWasAskedForWhereClocksDiffer() {
 		Duration atLeast = NODE_LEASE.plusMillis(500);
-		try (LockCluster cluster = new LockCluster(Clock.SYSTEM, 0, 20, 0)) {
+		try (LockCluster cluster = new LockCluster(NODE_LEASE, Clock.SYSTEM, 0, 20, 0)) {
 			long start = System.nanoTime();
 			ClusterLock released = answer(cluster.locks.get(0).tryLock("released", atLeast, LONG)).orElseThrow();
 			answer(cluster.locks.get(0).tryLock("dead", atLeast, LONG)).orElseThrow();

@@ -21,8 +21,11 @@ import io.omnipaxos.node.lock.Countdown.Clock;
 /** Nodes in one process that take locks, each with its own clock. */
 final class LockCluster implements AutoCloseable {
 
-	/** A busy machine may pause for a second. */
+	/** For tests of the end of a node's lease. A busy machine may pause for a second. */
 	static final Duration NODE_LEASE = Duration.ofSeconds(2);
+
+	/** Outlasts each pause, and the wait for an {@link #answer}. */
+	static final Duration LASTING_LEASE = Duration.ofSeconds(40);
 
 	final LocalNetwork network = new LocalNetwork();
 
@@ -32,17 +35,18 @@ final class LockCluster implements AutoCloseable {
 
 	/**
 	 * Starts a node for each clock.
+	 * @param lease lease of each node
 	 * @param leases clocks for the leases
 	 * @param secondsAhead by how much the clock of each node is ahead
 	 */
-	LockCluster(Clock leases, long... secondsAhead) {
+	LockCluster(Duration lease, Clock leases, long... secondsAhead) {
 		ClusterConfig cluster = ClusterConfig.of(1, LongStream.rangeClosed(1, secondsAhead.length).toArray());
 		for (int i = 0; i < secondsAhead.length; i++) {
 			OmniPaxosNode node = node(i + 1, cluster, this.network);
 			Duration ahead = Duration.ofSeconds(secondsAhead[i]);
 			InstantSource clock = () -> Instant.now().plus(ahead);
 			this.nodes.add(node);
-			this.locks.add(new DefaultClusterLocks(DefaultClusterLocks.TYPE.on(node, clock), NODE_LEASE,
+			this.locks.add(new DefaultClusterLocks(DefaultClusterLocks.TYPE.on(node, clock), lease,
 					OtherHolders.reachedBy(node), leases));
 			node.start();
 		}

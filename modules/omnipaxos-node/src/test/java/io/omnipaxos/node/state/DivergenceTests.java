@@ -15,7 +15,6 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateStatus.Condition;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +32,14 @@ class DivergenceTests {
 
 	private final Queue<Divergence> told = new ConcurrentLinkedQueue<>();
 
-	private final StateCluster<Words> cluster = new StateCluster<>(3,
-			StateType.of(Words.class, Say.class, Guess.class, Today.class)
-				.comparedEvery(Duration.ofMillis(50))
-				.onDivergence(this.told::add));
+	private final StateType<Words> type = StateType.of(Words.class, Say.class, Guess.class, Today.class)
+		.onDivergence(this.told::add);
+
+	/**
+	 * The tests compare: after a digest that a busy machine has delayed, nodes wait for
+	 * minutes.
+	 */
+	private final StateCluster<Words> cluster = new StateCluster<>(3, this.type.comparedEvery(Duration.ofHours(1)));
 
 	@AfterEach
 	void stop() {
@@ -45,15 +48,14 @@ class DivergenceTests {
 
 	@Test
 	void aNodeThatDiffersFromTheMajoritySaysSo() {
-		answer(this.cluster.state(1).submit(new Say("a")));
-		CALLS.set(0);
-		answer(this.cluster.state(1).submit(new Guess(1)));
+		guess(1);
 
-		patiently().until(() -> List.of(1L, 2L, 3L)
-			.stream()
-			.filter((pid) -> this.cluster.state(pid).status().condition() == Condition.DIVERGED)
-			.count() == 1);
-		patiently().until(() -> this.told.size() == 3);
+		Awaitility.await()
+			.until(() -> List.of(1L, 2L, 3L)
+				.stream()
+				.filter((pid) -> this.cluster.state(pid).status().condition() == Condition.DIVERGED)
+				.count() == 1);
+		Awaitility.await().until(() -> this.told.size() == 3);
 		assertThat(this.told).allSatisfy((divergence) -> {
 			assertThat(divergence.differing()).hasSize(1);
 			assertThat(divergence.commands()).contains("guess (1)");
@@ -64,10 +66,8 @@ class DivergenceTests {
 	/** It continues from there, also after a restart. */
 	@Test
 	void aNodeThatDiffersCanTakeTheStateOfTheOthers() {
-		answer(this.cluster.state(1).submit(new Say("a")));
-		CALLS.set(0);
-		answer(this.cluster.state(1).submit(new Guess(1)));
-		long different = awaitDifferent(this.cluster);
+		guess(1);
+		long different = awaitDifferent();
 
 		answer(this.cluster.state(different).takeFromOthers());
 
@@ -76,54 +76,47 @@ class DivergenceTests {
 		this.cluster.restart(different);
 		answer(this.cluster.state(different).submit(new Say("c")));
 		this.cluster.state(different).read((words) -> words.said.size()).join();
-		patiently().until(() -> List.of(1L, 2L, 3L)
-			.stream()
-			.map((pid) -> answer(this.cluster.state(pid).digest()))
-			.distinct()
-			.count() == 1);
+		Awaitility.await()
+			.until(() -> List.of(1L, 2L, 3L)
+				.stream()
+				.map((pid) -> answer(this.cluster.state(pid).digest()))
+				.distinct()
+				.count() == 1);
 	}
 
 	/** The wrong state had replaced the whole log before anyone knew. */
 	@Test
 	void whatWasTakenFromTheOthersStaysAfterARestart() {
-		StateType<Words> type = StateType.of(Words.class, Say.class, Guess.class).comparedEvery(Duration.ofHours(1));
-		try (StateCluster<Words> quiet = new StateCluster<>(3, type)) {
-			answer(quiet.state(1).submit(new Say("a")));
-			takeSnapshots(quiet);
-			CALLS.set(0);
-			answer(quiet.state(1).submit(new Guess(1)));
-			takeSnapshots(quiet);
-			compare(quiet);
-			long different = awaitDifferent(quiet);
+		answer(this.cluster.state(1).submit(new Say("a")));
+		takeSnapshots();
+		CALLS.set(0);
+		answer(this.cluster.state(1).submit(new Guess(1)));
+		takeSnapshots();
+		compare();
+		long different = awaitDifferent();
 
-			answer(quiet.state(different).takeFromOthers());
-			quiet.restart(different);
+		answer(this.cluster.state(different).takeFromOthers());
+		this.cluster.restart(different);
 
-			assertThat(quiet.state(different).read((words) -> Set.copyOf(words.said)).join())
-				.containsExactlyInAnyOrder("a", "guess 1");
-		}
+		assertThat(this.cluster.state(different).read((words) -> Set.copyOf(words.said)).join())
+			.containsExactlyInAnyOrder("a", "guess 1");
 	}
 
 	/** No snapshot can include a change that nothing follows. */
 	@Test
 	void aStateCanBeTakenWhereMembersHaveChangedLast() {
-		StateType<Words> type = StateType.of(Words.class, Say.class).comparedEvery(Duration.ofHours(1));
-		try (StateCluster<Words> quiet = new StateCluster<>(3, type)) {
-			answer(quiet.state(1).submit(new Say("a")));
-			answer(quiet.node(1).changeMembers(MemberChange.removing(3), Duration.ofSeconds(20)));
+		answer(this.cluster.state(1).submit(new Say("a")));
+		answer(this.cluster.node(1).changeMembers(MemberChange.removing(3), Duration.ofSeconds(20)));
 
-			answer(quiet.state(1).takeFromOthers());
-			assertThat(quiet.state(1).read((words) -> Set.copyOf(words.said)).join()).containsExactly("a");
-		}
+		answer(this.cluster.state(1).takeFromOthers());
+		assertThat(this.cluster.state(1).read((words) -> Set.copyOf(words.said)).join()).containsExactly("a");
 	}
 
 	/** Another node could get it instead of commands. */
 	@Test
 	void aNodeThatDiffersTakesNoSnapshots() {
-		answer(this.cluster.state(1).submit(new Say("a")));
-		CALLS.set(0);
-		answer(this.cluster.state(1).submit(new Guess(1)));
-		long different = awaitDifferent(this.cluster);
+		guess(1);
+		long different = awaitDifferent();
 
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> answer(this.cluster.log(different).snapshot(true)))
@@ -133,10 +126,8 @@ class DivergenceTests {
 	/** Its state is rebuilt, and may be as wrong as before. */
 	@Test
 	void aNodeThatDiffersTakesNoSnapshotsAfterARestart() {
-		answer(this.cluster.state(1).submit(new Say("a")));
-		CALLS.set(0);
-		answer(this.cluster.state(1).submit(new Guess(1)));
-		long different = awaitDifferent(this.cluster);
+		guess(1);
+		long different = awaitDifferent();
 		CALLS.set(0);
 		this.cluster.restart(different);
 		this.cluster.state(different).read((words) -> words.said.size()).join();
@@ -146,24 +137,39 @@ class DivergenceTests {
 			.withMessageContaining("State words differs from the majority");
 	}
 
-	/** Each node has applied everything that was submitted by then. */
-	private static void takeSnapshots(StateCluster<Words> cluster) {
+	private void guess(int different) {
+		answer(this.cluster.state(1).submit(new Say("a")));
+		CALLS.set(0);
+		answer(this.cluster.state(1).submit(new Guess(different)));
+		awaitApplied();
+		compare();
+	}
+
+	/** A node answers no question that arrives together with its first entry. */
+	private void awaitApplied() {
 		for (long pid = 1; pid <= 3; pid++) {
-			cluster.state(pid).read((words) -> words.said.size()).join();
-			answer(cluster.log(pid).snapshot(true));
+			answer(this.cluster.state(pid).read((words) -> words.said.size()));
+		}
+	}
+
+	/** Each node has applied everything that was submitted by then. */
+	private void takeSnapshots() {
+		for (long pid = 1; pid <= 3; pid++) {
+			this.cluster.state(pid).read((words) -> words.said.size()).join();
+			answer(this.cluster.log(pid).snapshot(true));
 		}
 	}
 
 	@SuppressWarnings("unchecked")
-	private static void compare(StateCluster<Words> cluster) {
-		answer(((ReplicatedLog<byte[]>) cluster.log(1)).append(StateEntryCodec.encode(new Comparison())));
+	private void compare() {
+		answer(((ReplicatedLog<byte[]>) this.cluster.log(1)).append(StateEntryCodec.encode(new Comparison())));
 	}
 
-	private static long awaitDifferent(StateCluster<Words> cluster) {
-		return patiently()
+	private long awaitDifferent() {
+		return Awaitility.await()
 			.until(() -> List.of(1L, 2L, 3L)
 				.stream()
-				.filter((pid) -> cluster.state(pid).status().condition() == Condition.DIVERGED)
+				.filter((pid) -> this.cluster.state(pid).status().condition() == Condition.DIVERGED)
 				.findFirst(), Optional::isPresent)
 			.orElseThrow();
 	}
@@ -175,12 +181,15 @@ class DivergenceTests {
 		String large = "a".repeat(300_000);
 		DAY.set(1);
 		answer(this.cluster.state(1).submit(new Today()));
+		awaitApplied();
+		compare();
 		awaitComparison();
 		DAY.set(2);
 		this.cluster.restart(3);
 		this.cluster.state(3).read((words) -> words.said.size()).join();
 		answer(this.cluster.state(1).submit(new Say(large)));
-		patiently().until(() -> this.cluster.state(3).status().condition() == Condition.DIVERGED);
+		compare();
+		Awaitility.await().until(() -> this.cluster.state(3).status().condition() == Condition.DIVERGED);
 
 		answer(this.cluster.state(3).takeFromOthers());
 		answer(this.cluster.log(1).snapshot(true));
@@ -194,16 +203,15 @@ class DivergenceTests {
 
 	/** A question, and three answers. */
 	private void awaitComparison() {
-		patiently().until(() -> this.cluster.log(1).indexes().decided() >= 5);
+		Awaitility.await().until(() -> this.cluster.log(1).indexes().decided() >= 5);
 		this.cluster.state(1).read((words) -> words.said.size()).join();
 	}
 
 	@Test
 	void withoutAMajorityAllAreTold() {
-		CALLS.set(0);
-		answer(this.cluster.state(1).submit(new Guess(3)));
+		guess(3);
 
-		patiently().until(() -> this.told.size() == 3);
+		Awaitility.await().until(() -> this.told.size() == 3);
 		assertThat(this.told).allSatisfy((divergence) -> assertThat(divergence.differing()).hasSize(3));
 		assertThat(this.cluster.state(1).status().condition()).isEqualTo(Condition.RUNNING);
 	}
@@ -212,6 +220,12 @@ class DivergenceTests {
 	@Test
 	@Tag("full")
 	void nodesThatAgreeSayNothing() {
+		for (long pid = 1; pid <= 3; pid++) {
+			this.cluster.restart(pid, this.type.comparedEvery(Duration.ofMillis(50)));
+		}
+		// The first digest loads classes, and the pause after one is a multiple of its
+		// time.
+		answer(this.cluster.state(1).digest());
 		for (int i = 0; i < 100; i++) {
 			answer(this.cluster.state(1 + i % 3).submit(new Say("word-" + i)));
 		}
@@ -222,13 +236,8 @@ class DivergenceTests {
 		answer(this.cluster.state(1).submit(new Say("last")));
 
 		// A question and three answers follow.
-		patiently().until(() -> this.cluster.log(1).indexes().decided() >= asked + 5);
+		Awaitility.await().until(() -> this.cluster.log(1).indexes().decided() >= asked + 5);
 		assertThat(this.told).isEmpty();
-	}
-
-	/** After a digest that took ten milliseconds, the next follows in ten seconds. */
-	private static ConditionFactory patiently() {
-		return Awaitility.await().atMost(Duration.ofSeconds(60));
 	}
 
 	static class Words {

@@ -322,6 +322,7 @@ class EffectTests {
 		doEffect(1, this::pay);
 		buy(1, "book");
 		awaitPaid("book");
+		answer(this.cluster.state(3).read((shop) -> true));
 		assertThat(this.cluster.log(3).pause("pay")).isTrue();
 		assertThat(this.cluster.log(3).pause("play")).isFalse();
 		awaitPaused(1);

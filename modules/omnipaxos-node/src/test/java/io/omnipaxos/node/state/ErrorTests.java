@@ -1,6 +1,6 @@
 package io.omnipaxos.node.state;
 
-import java.time.Instant;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,9 +56,12 @@ class ErrorTests {
 
 	@Test
 	void whatWasScheduledIsAppliedThoughAllNodesHaveTakenTheStateAnew() {
-		answer(this.cluster.state(1).submitLater(Instant.now().plusMillis(500), new Add(1)));
+		this.cluster.stopTime();
+		answer(this.cluster.state(1).submitLater(this.cluster.now().plusSeconds(1), new Add(1)));
 		ERRORS.set(3);
 		this.cluster.state(1).submit(new Add(2));
+		Awaitility.await().until(() -> ERRORS.get() == 0);
+		this.cluster.pass(Duration.ofSeconds(1));
 
 		Awaitility.await()
 			.ignoreExceptionsInstanceOf(CompletionException.class)

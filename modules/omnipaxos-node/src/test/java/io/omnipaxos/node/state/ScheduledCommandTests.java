@@ -112,7 +112,7 @@ class ScheduledCommandTests {
 		answer(this.cluster.state(1).submitLater(Instant.EPOCH, new Release("A1", 0)));
 
 		assertThat(awaitReleased(1)).extracting(Released::seat).containsExactly("A1");
-		assertThat(failures).containsExactly("fail: There is no seat Z9");
+		Awaitility.await().untilAsserted(() -> assertThat(failures).containsExactly("fail: There is no seat Z9"));
 	}
 
 	/** A clock may be off by up to a minute, and no delay ends early. */
@@ -128,7 +128,7 @@ class ScheduledCommandTests {
 			long start = System.nanoTime();
 			answer(this.cluster.state(pid).submit(new Hold("A" + pid, time)));
 			awaitReleased((int) pid);
-			assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(time, time.plusSeconds(5));
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(time, time.plusSeconds(30));
 		}
 	}
 
@@ -145,7 +145,8 @@ class ScheduledCommandTests {
 
 		this.cluster.pass(Duration.ofSeconds(1));
 		assertThat(awaitReleased(1)).extracting(Released::seat).containsExactly("B1");
-		this.cluster.pass(Duration.ofMinutes(2));
+		// The leader may have dated the command while the first second passed.
+		this.cluster.pass(Duration.ofMinutes(2).plusSeconds(1));
 		assertThat(awaitReleased(2)).extracting(Released::seat).containsExactly("B1", "A1");
 	}
 

@@ -206,7 +206,7 @@ final class StateCluster<S> implements AutoCloseable {
 
 	/** Returns the result of a future that has to complete. */
 	static <R> R answer(CompletableFuture<R> future) {
-		return future.orTimeout(20, TimeUnit.SECONDS).join();
+		return future.orTimeout(1, TimeUnit.MINUTES).join();
 	}
 
 	/** Blocks the thread of a state until a latch opens. */
@@ -223,7 +223,7 @@ final class StateCluster<S> implements AutoCloseable {
 	/** Blocks the calling thread until a latch opens. */
 	static boolean opens(CountDownLatch latch) {
 		try {
-			return latch.await(20, TimeUnit.SECONDS);
+			return latch.await(1, TimeUnit.MINUTES);
 		}
 		catch (InterruptedException ex) {
 			return false;

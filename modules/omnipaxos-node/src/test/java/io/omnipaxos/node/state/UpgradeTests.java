@@ -62,6 +62,7 @@ class UpgradeTests {
 							(cause) -> assertThat(cause.condition()).isEqualTo(Condition.WAITING_FOR_UPGRADE)));
 
 		this.cluster.restart(1, OLD);
+		Awaitility.await().until(() -> this.cluster.state(1).status().condition() == Condition.WAITING_FOR_UPGRADE);
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> answer(this.cluster.state(1).submit(new Restock("book", 1))))
 			.withCauseInstanceOf(StateUnavailableException.class);
