@@ -81,15 +81,16 @@ public final class SimulatedLives<S> {
 	 * Simulates one life after the other.
 	 * @param firstSeed seed of the first life; the others use the following numbers
 	 * @param time duration in real time, which the last life may exceed
-	 * @return number of lives
+	 * @return number of lives, at least one
 	 * @throws AssertionError see {@link #live(long)}, for the first life that fails
 	 */
 	public long live(long firstSeed, Duration time) {
 		long end = System.nanoTime() + time.toNanos();
 		long seed = firstSeed;
-		while (System.nanoTime() - end < 0) {
+		do {
 			live(seed++);
 		}
+		while (System.nanoTime() - end < 0);
 		return seed - firstSeed;
 	}
 

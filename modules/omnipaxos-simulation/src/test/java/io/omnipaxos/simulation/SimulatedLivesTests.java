@@ -31,14 +31,14 @@ class SimulatedLivesTests {
 		Bookings.lives().live(Files.readString(life));
 	}
 
-	/**
-	 * Starts with the seed {@code omnipaxos.lives.seed}, and runs for
-	 * {@code omnipaxos.lives.seconds}.
-	 */
 	@Test
 	void clustersOutliveWhateverHappens() {
-		Duration time = Duration.ofSeconds(Long.getLong("omnipaxos.lives.seconds", 5));
-		assertThat(Bookings.lives().live(Long.getLong("omnipaxos.lives.seed", 1), time)).isPositive();
+		Seeds.live(2, Bookings.lives()::live);
+	}
+
+	@Test
+	void thereIsOneLifeHoweverShortTheTimeIs() {
+		assertThat(Bookings.lives().live(4, Duration.ZERO)).isOne();
 	}
 
 	@Test

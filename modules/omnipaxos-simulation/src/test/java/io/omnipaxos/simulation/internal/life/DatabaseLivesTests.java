@@ -1,12 +1,10 @@
 package io.omnipaxos.simulation.internal.life;
 
-import java.time.Duration;
-
+import io.omnipaxos.simulation.Holds;
+import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
-
-import io.omnipaxos.simulation.Holds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,20 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class DatabaseLivesTests {
 
-	/**
-	 * Starts with the seed {@code omnipaxos.lives.seed}, and runs for
-	 * {@code omnipaxos.lives.seconds}.
-	 */
 	@Test
 	void locksTimeAndEventsHoldWhateverHappens() {
-		long end = System.nanoTime() + Duration.ofSeconds(Long.getLong("omnipaxos.lives.seconds", 3)).toNanos();
-		long first = Long.getLong("omnipaxos.lives.seed", 1);
-		long seed = first;
-		while (System.nanoTime() - end < 0) {
-			Explanation.checkOnDatabase(Holds.application(), seed++);
-		}
-
-		assertThat(seed).isGreaterThan(first);
+		Seeds.live(2, (seed) -> Explanation.checkOnDatabase(Holds.application(), seed));
 	}
 
 	@Test

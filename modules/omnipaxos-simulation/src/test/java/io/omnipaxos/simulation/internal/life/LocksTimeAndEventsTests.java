@@ -1,14 +1,11 @@
 package io.omnipaxos.simulation.internal.life;
 
-import java.time.Duration;
-
 import io.omnipaxos.simulation.Holds;
+import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * With all kinds of faults, scheduled commands are applied once, a lock has at most one
@@ -19,13 +16,7 @@ class LocksTimeAndEventsTests {
 
 	@Test
 	void holdWhateverHappens() {
-		long end = System.nanoTime() + Duration.ofSeconds(Long.getLong("omnipaxos.lives.seconds", 5)).toNanos();
-		long seed = Long.getLong("omnipaxos.lives.seed", 1);
-		long first = seed;
-		while (System.nanoTime() - end < 0) {
-			Explanation.check(Holds.application(), seed++);
-		}
-		assertThat(seed).isGreaterThan(first);
+		Seeds.live(2, (seed) -> Explanation.check(Holds.application(), seed));
 	}
 
 	/**
