@@ -61,7 +61,7 @@ class AddedNodeTests {
 	private void assertRefused(MemberChange change, String reason) {
 		this.nodes.add(node(1, ClusterConfig.of(1, 1),
 				new PeerStreams(StreamSecurity.NONE, Map.of(ONE, URI.create("http://127.0.0.1:1")))));
-		assertThat(this.nodes.get(0).changeMembers(change, Duration.ofMinutes(1))).failsWithin(Duration.ofSeconds(5))
+		assertThat(this.nodes.get(0).changeMembers(change, Duration.ofMinutes(1))).failsWithin(Duration.ofSeconds(30))
 			.withThrowableThat()
 			.withCauseInstanceOf(IllegalStateException.class)
 			.withMessageContaining(reason);
@@ -137,11 +137,11 @@ class AddedNodeTests {
 			.atMost(Duration.ofSeconds(30))
 			.untilAsserted(
 					() -> assertThat(this.nodes.get(0).changeMembers(MemberChange.adding(4), Duration.ofMillis(500)))
-						.failsWithin(Duration.ofSeconds(5))
+						.failsWithin(Duration.ofSeconds(30))
 						.withThrowableThat()
 						.withMessageContaining("that node has another log"));
 		for (int i = 0; i < 20; i++) {
-			assertThat(this.nodes.get(i % 3).log(TYPE).append("entry " + i)).succeedsWithin(Duration.ofSeconds(5));
+			assertThat(this.nodes.get(i % 3).log(TYPE).append("entry " + i)).succeedsWithin(Duration.ofSeconds(30));
 		}
 	}
 

@@ -105,6 +105,7 @@ class ComingAndGoingTests {
 	void aMemberOfALaterConfigurationMayHaveAnyStorage() {
 		try (TestNode first = node(1, LOCKED, this.ports).start(this.one);
 				TestNode second = node(2, LOCKED, this.portsOfFour).start("before", this.other)) {
+			patiently().untilAsserted(() -> assertThat(this.one.connected()).containsExactly(TWO));
 			patiently().untilAsserted(() -> assertThat(first.peerStorageIds.peerStorageId(TWO)).contains("before"));
 			second.transport.close();
 

@@ -36,7 +36,7 @@ class FoundClusterTests {
 
 			joining.node.start(founder.node.configuration(), Map.of(new NodeId(1), founder.address.toString()));
 
-			assertThat(joining.node.log(TYPE).append("after")).succeedsWithin(Duration.ofSeconds(10));
+			assertThat(joining.node.log(TYPE).append("after")).succeedsWithin(FoundInstance.PATIENCE);
 			assertThat(joining.node.log(TYPE).read(0)).isEqualTo(founder.node.log(TYPE).read(0)).isPresent();
 		}
 	}

@@ -120,7 +120,7 @@ class HeldBackStreamsTests {
 		StreamSettings usual = TestNode.settings();
 		StreamSettings quick = new StreamSettings(usual.path(), usual.maxFrameBytes(), usual.connectTimeout(),
 				usual.answerTimeout(), Duration.ofMinutes(1), usual.minBackoff(), Duration.ofMillis(100),
-				usual.closeTimeout(), usual.maxQueuedMessages(), usual.maxQueuedBytes());
+				Duration.ofSeconds(10), usual.maxQueuedMessages(), usual.maxQueuedBytes());
 		return new TestNode(pid, quick, security, this.ports, servers);
 	}
 

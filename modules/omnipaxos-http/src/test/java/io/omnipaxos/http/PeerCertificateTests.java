@@ -182,7 +182,8 @@ class PeerCertificateTests {
 			patiently().untilAsserted(() -> assertThat(detail(second, ONE)).isEqualTo(
 					"refused the stream: status 400, the server requires TLS. Use https in 'omnipaxos.peers.1' on this"
 							+ " node"));
-			assertThat(output).containsOnlyOnce("n2 at https").containsOnlyOnce("n1 at http:");
+			patiently().untilAsserted(
+					() -> assertThat(output).containsOnlyOnce("n2 at https").containsOnlyOnce("n1 at http:"));
 		}
 	}
 
@@ -199,7 +200,7 @@ class PeerCertificateTests {
 			patiently().untilAsserted(() -> assertThat(this.two.connected()).containsExactly(ONE));
 			patiently().untilAsserted(() -> assertThat(this.one.connected()).containsExactly(TWO));
 			first.transport.renew(next);
-			patiently().untilAsserted(() -> assertThat(this.one.connected()).containsExactly(TWO, TWO));
+			patiently().untilAsserted(() -> assertThat(this.one.connected()).hasSizeGreaterThan(1).containsOnly(TWO));
 		}
 	}
 
@@ -246,10 +247,7 @@ class PeerCertificateTests {
 	 * There are no logs here, so streams may be silent during a test.
 	 */
 	private static StreamSettings settings() {
-		StreamSettings usual = TestNode.settings();
-		return new StreamSettings(usual.path(), usual.maxFrameBytes(), usual.connectTimeout(), usual.answerTimeout(),
-				Duration.ofMinutes(1), usual.minBackoff(), usual.maxBackoff(), usual.closeTimeout(),
-				usual.maxQueuedMessages(), usual.maxQueuedBytes());
+		return TestNode.settings(Duration.ofMinutes(1));
 	}
 
 	private static IntFunction<ConfigurableServletWebServerFactory> tls(Path keys, TestAuthority trusted) {

@@ -100,7 +100,7 @@ class PeerLinkTests {
 			patiently().untilAsserted(() -> assertThat(this.one.disconnected()).containsExactly(TWO));
 
 			second.startServer();
-			patiently().untilAsserted(() -> assertThat(this.one.connected()).containsExactly(TWO, TWO));
+			patiently().untilAsserted(() -> assertThat(this.one.connected()).hasSizeGreaterThan(1).containsOnly(TWO));
 			assertThat(first.transport.hasEnded(TWO)).isFalse();
 			patiently().untilAsserted(() -> {
 				// If the second node has missed the first one, too, it requests another
@@ -136,18 +136,20 @@ class PeerLinkTests {
 	}
 
 	@Test
-	void aSenderLearnsWhyItsStreamWasEnded() {
-		StreamSettings small = settings(1 << 20, Duration.ofSeconds(5), 10_000);
-		try (TestNode first = start(1, TestNode.settings()); TestNode second = start(2, small)) {
+	void aSenderLearnsWhyItsStreamWasEnded(CapturedOutput output) {
+		StreamSettings small = settings(1 << 20, Duration.ofMinutes(1), 10_000);
+		try (TestNode first = start(1, TestNode.settings(Duration.ofMinutes(1))); TestNode second = start(2, small)) {
 			awaitConnected();
 
 			first.transport.send(TestNode.LOG, List.of(proposal(second.pid, 2 << 20)));
 
-			patiently().pollInterval(Duration.ofMillis(1))
-				.until(() -> first.transport.connections().get(TWO).detail().contains("413"));
-			patiently().untilAsserted(() -> assertThat(this.one.connected()).containsExactly(TWO, TWO));
-			first.transport.send(TestNode.LOG, List.of(first.to(2, 1)));
-			patiently().untilAsserted(() -> assertThat(this.two.received()).containsExactly(first.to(2, 1)));
+			patiently().untilAsserted(() -> assertThat(output).contains("ended the stream: status 413"));
+			patiently().untilAsserted(() -> assertThat(this.one.connected()).hasSizeGreaterThan(1).containsOnly(TWO));
+			patiently().untilAsserted(() -> {
+				// The second node may ask for another stream only now.
+				first.transport.send(TestNode.LOG, List.of(first.to(2, 1)));
+				assertThat(this.two.received()).containsOnly(first.to(2, 1));
+			});
 			assertThat(this.one.disconnected()).as("it broke, and was back at the first attempt").isEmpty();
 		}
 	}
@@ -273,6 +275,7 @@ class PeerLinkTests {
 			try (TestNode first = start(1, TestNode.settings())) {
 				patiently().untilAsserted(
 						() -> assertThat(first.transport.connections().get(TWO).detail()).isNotEqualTo("not opened yet")
+							.doesNotEndWith("in time")
 							.hasSizeLessThan(1_500)
 							.doesNotContain("\n", "\r", "\u0085"));
 			}

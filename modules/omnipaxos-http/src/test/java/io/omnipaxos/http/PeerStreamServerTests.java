@@ -122,10 +122,7 @@ class PeerStreamServerTests {
 
 	@Test
 	void aStreamOnWhichNothingComesIsCut() throws IOException {
-		StreamSettings usual = TestNode.settings();
-		StreamSettings impatient = new StreamSettings(usual.path(), usual.maxFrameBytes(), usual.connectTimeout(),
-				usual.answerTimeout(), Duration.ofMillis(100), usual.minBackoff(), usual.maxBackoff(),
-				usual.closeTimeout(), usual.maxQueuedMessages(), usual.maxQueuedBytes());
+		StreamSettings impatient = TestNode.settings(Duration.ofMillis(100));
 		try (Node node = start(ONE, new PeerStreams(impatient, StreamSecurity.NONE, addresses("http")), this.one);
 				HandMadeStream stream = HandMadeStream.open(node.uri(), HandMadeStream.headers(1))) {
 			stream.awaitEnd();
@@ -191,7 +188,8 @@ class PeerStreamServerTests {
 	}
 
 	private PeerStreams streams(NodeId pid, StreamSecurity security) {
-		return new PeerStreams(TestNode.settings(), security, addresses((security.tls() != null) ? "https" : "http"));
+		return new PeerStreams(TestNode.settings(Duration.ofMinutes(1)), security,
+				addresses((security.tls() != null) ? "https" : "http"));
 	}
 
 	private Node start(NodeId pid, PeerStreams streams, RecordingHandler handler) throws IOException {

@@ -49,7 +49,13 @@ final class SlowPeer implements AutoCloseable {
 		this.server = factory
 			.getWebServer(new ServletRegistrationBean<>(new StreamServlet(), TestNode.PATH)::onStartup);
 		this.server.start();
-		this.clock.scheduleWithFixedDelay(this.steps::release, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
+		this.clock.scheduleWithFixedDelay(this::allowStep, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	/** Steps are not saved up, so that a slow start makes the peer no faster. */
+	private void allowStep() {
+		this.steps.drainPermits();
+		this.steps.release();
 	}
 
 	int port() {

@@ -223,7 +223,7 @@ class SlowPeerTests {
 	}
 
 	private static ConditionFactory patiently() {
-		return Awaitility.await().atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(10));
+		return Awaitility.await().pollInterval(Duration.ofMillis(10));
 	}
 
 	private interface Step {

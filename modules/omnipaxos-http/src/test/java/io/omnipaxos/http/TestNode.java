@@ -145,7 +145,12 @@ public final class TestNode implements AutoCloseable {
 	}
 
 	public static StreamSettings settings() {
-		return new StreamSettings(PATH, 32 << 20, Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(5),
+		return settings(Duration.ofSeconds(5));
+	}
+
+	/** Without a log, streams are silent, and so are reopened after this time. */
+	static StreamSettings settings(Duration silenceTimeout) {
+		return new StreamSettings(PATH, 32 << 20, Duration.ofSeconds(2), Duration.ofSeconds(2), silenceTimeout,
 				Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(1), 10_000, 64 << 20);
 	}
 
