@@ -3,10 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import io.omnipaxos.sample.kv.KvHistory.Call;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Nodes are stopped gracefully while clients use all of them, and restarted, the leader
@@ -48,11 +44,11 @@ class ShutdownIT {
 			Duration gap;
 			try (atStopping; atOthers) {
 				atStopping.awaitWrites(A_GOOD_DEAL);
-				Map<SampleNode, Integer> others = lengthsOfLogs(cluster.others(stopping));
 				long begun = System.nanoTime();
 				stopping.stop();
-				assertThat(others).anySatisfy((other, logged) -> assertThat(leaderWhenStreamsEnded(other, logged))
-					.isEqualTo("n" + cluster.pidOf(other)));
+				assertThat(lastLeaderOf(stopping))
+					.as("the successor, of which it can only learn before its streams end")
+					.isIn(cluster.others(stopping).stream().map((other) -> "n" + cluster.pidOf(other)).toList());
 				atOthers.awaitWrites(A_GOOD_DEAL);
 				gap = atOthers.history().longestGap(begun, System.nanoTime());
 				stopping.start();
@@ -80,20 +76,12 @@ class ShutdownIT {
 				atStopping.outcomes(), atOthers.outcomes(), gap.toMillis(), atOthers.history().longestGap().toMillis());
 	}
 
-	private static Map<SampleNode, Integer> lengthsOfLogs(List<SampleNode> nodes) {
-		return nodes.stream().collect(Collectors.toMap(Function.identity(), (node) -> node.output().length()));
-	}
-
 	private static List<Object> unanswered(KvWorkload workload) {
 		return workload.history().writes().stream().filter((write) -> !write.answered()).map(Call::value).toList();
 	}
 
-	/** The successor knows that it leads before the streams of the stopping node end. */
-	private static @Nullable String leaderWhenStreamsEnded(SampleNode node, int logged) {
-		String ended = "has ended the streams";
-		await().untilAsserted(() -> assertThat(node.output().substring(logged)).contains(ended));
-		String output = node.output();
-		return LEADER.matcher(output.substring(0, output.indexOf(ended, logged)))
+	private static @Nullable String lastLeaderOf(SampleNode node) {
+		return LEADER.matcher(node.output())
 			.results()
 			.map((line) -> line.group(1))
 			.reduce((first, second) -> second)
