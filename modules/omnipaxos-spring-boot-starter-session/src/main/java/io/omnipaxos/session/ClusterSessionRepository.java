@@ -84,9 +84,23 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		Map<String, ClusterSession> found = new HashMap<>();
 		if (PRINCIPAL_NAME_INDEX_NAME.equals(index)) {
 			this.table.read((sessions) -> sessions.of(value))
-				.forEach((id, stored) -> found.computeIfAbsent(id, (same) -> open(id, stored)));
+				.forEach((newest, stored) -> found.computeIfAbsent(idInRequest(stored).orElse(newest),
+						(id) -> open(id, stored)));
 		}
 		return found;
+	}
+
+	/**
+	 * A request must recognize its own session, also if another one has changed the ID.
+	 * Otherwise a limit of sessions per user would end it at a double login.
+	 */
+	private static Optional<String> idInRequest(StoredSession stored) {
+		Map<String, Optional<ClusterSession>> found = RequestFilter.found();
+		return stored.ids()
+			.all()
+			.stream()
+			.filter((id) -> found.getOrDefault(id, Optional.empty()).isPresent())
+			.findFirst();
 	}
 
 	/**
