@@ -7,10 +7,12 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +24,7 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Makes bytes of attributes, and attributes of bytes. With Java serialization, the writer
@@ -99,6 +102,9 @@ final class AttributeCodec {
 
 	byte[] encode(String name, Object value) {
 		try {
+			if (value instanceof Throwable failure) {
+				erasePasswords(failure);
+			}
 			byte[] bytes = serialize(value);
 			this.check.accept(bytes);
 			return bytes;
@@ -108,6 +114,26 @@ final class AttributeCodec {
 			throw new IllegalArgumentException("The session attribute '%s', a %s, can't be serialized: %s"
 				.formatted(name, value.getClass().getName(), NestedExceptionUtils.getMostSpecificCause(ex)));
 		}
+	}
+
+	/**
+	 * Spring Security keeps the exception of a failed login, which holds the password as
+	 * it was typed. That must not reach logs and backups. The calls are by name, because
+	 * Spring Security is optional.
+	 */
+	private static void erasePasswords(Throwable failure) {
+		Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.limit(MAX_DEPTH)
+			.forEach((cause) -> callIfPresent(callIfPresent(cause, "getAuthenticationRequest"), "eraseCredentials"));
+	}
+
+	private static @Nullable Object callIfPresent(@Nullable Object target, String name) {
+		Method method = (target != null) ? ReflectionUtils.findMethod(target.getClass(), name) : null;
+		if (method == null) {
+			return null;
+		}
+		ReflectionUtils.makeAccessible(method);
+		return ReflectionUtils.invokeMethod(method, target);
 	}
 
 	/** Returns bytes for a comparison, or {@code null}: reading a value must not fail. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +109,14 @@ class ClusterSessionTests {
 		assertThat(this.stored.end()).isEqualTo(StoredSession.NEVER);
 	}
 
+	@Test
+	void failedLoginIsSavedWithoutItsPassword() {
+		request((session) -> session.setAttribute("failure", new LoginFailure(new LoginFailure(null))));
+		assertThat(this.stored.attributes().get("failure")).asString(StandardCharsets.ISO_8859_1)
+			.contains("typed name")
+			.doesNotContain("typed password");
+	}
+
 	private void request(Consumer<ClusterSession> action) {
 		ClusterSession session = find();
 		action.accept(session);
@@ -124,6 +133,33 @@ class ClusterSessionTests {
 		Changes changes = session.changes();
 		this.stored = changes.applyTo(this.stored, this.stored.ids());
 		session.saved(changes);
+	}
+
+	/** Has the shape of Spring Security's {@code AuthenticationException}. */
+	static class LoginFailure extends RuntimeException {
+
+		private final Login login = new Login();
+
+		LoginFailure(Throwable cause) {
+			super(cause);
+		}
+
+		Login getAuthenticationRequest() {
+			return this.login;
+		}
+
+	}
+
+	static class Login implements Serializable {
+
+		String name = "typed name";
+
+		String password = "typed password";
+
+		void eraseCredentials() {
+			this.password = null;
+		}
+
 	}
 
 	static class Upgraded implements Serializable {
