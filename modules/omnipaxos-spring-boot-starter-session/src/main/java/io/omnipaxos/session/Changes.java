@@ -6,7 +6,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +21,10 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 record Changes(long created, long accessed, @Nullable Long timeout, String principal, Map<String, byte[]> set,
 		Map<String, String> expected, List<String> removed) {
 
+	/** The attributes that say who is logged in. */
+	static final List<String> LOGIN = List.of("SPRING_SECURITY_CONTEXT",
+			FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
+
 	/** Returns an empty text for an absent attribute. */
 	static String digest(byte @Nullable [] value) {
 		try {
@@ -34,23 +37,20 @@ record Changes(long created, long accessed, @Nullable Long timeout, String princ
 	}
 
 	StoredSession applyTo(StoredSession old, SessionIds ids) {
-		Map<String, byte[]> attributes = new TreeMap<>(old.attributes());
-		this.set.forEach((name, value) -> {
-			String digest = this.expected.get(name);
-			if (digest == null || digest.equals(digest(attributes.get(name)))) {
-				attributes.put(name, value);
+		Map<String, byte[]> accepted = new TreeMap<>(this.set);
+		this.expected.forEach((name, digest) -> {
+			if (!digest.equals(digest(old.attributes().get(name)))) {
+				accepted.remove(name);
 			}
 		});
+		Map<String, byte[]> attributes = new TreeMap<>(old.attributes());
+		attributes.putAll(accepted);
 		this.removed.forEach(attributes::remove);
+		boolean changesLogin = LOGIN.stream()
+			.anyMatch((name) -> accepted.containsKey(name) || this.removed.contains(name));
 		return new StoredSession(ids, old.created(), Math.max(old.accessed(), this.accessed),
-				(this.timeout != null) ? this.timeout : old.timeout(),
-				changesPrincipal() ? this.principal : old.principal(), attributes);
-	}
-
-	private boolean changesPrincipal() {
-		return Stream.of("SPRING_SECURITY_CONTEXT", FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME)
-			.filter((name) -> !this.expected.containsKey(name))
-			.anyMatch((name) -> this.set.containsKey(name) || this.removed.contains(name));
+				(this.timeout != null) ? this.timeout : old.timeout(), changesLogin ? this.principal : old.principal(),
+				attributes);
 	}
 
 }

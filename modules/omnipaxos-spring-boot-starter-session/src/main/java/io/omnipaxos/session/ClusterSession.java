@@ -77,6 +77,10 @@ final class ClusterSession implements Session {
 	synchronized @Nullable Changes changes() {
 		Map<String, byte[]> set = changedInPlace();
 		Map<String, String> expected = new TreeMap<>();
+		// Reading a user may fill a field. That must not undo a login or a logout.
+		Changes.LOGIN.stream()
+			.filter(set::containsKey)
+			.forEach((name) -> expected.put(name, Changes.digest(this.found.get(name))));
 		List<String> removed = new ArrayList<>();
 		for (String name : this.assigned) {
 			Object value = this.session.getAttribute(name);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.session.MapSession;
@@ -25,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which attributes the copies of one session save. */
 class ClusterSessionTests {
+
+	private static final String CONTEXT = "SPRING_SECURITY_CONTEXT";
 
 	private final AttributeCodec codec = AttributeCodec.javaSerialization(getClass().getClassLoader(),
 			new AllowedClasses(List.of(), List.of("io.omnipaxos")));
@@ -109,6 +113,27 @@ class ClusterSessionTests {
 		assertThat(this.stored.end()).isEqualTo(StoredSession.NEVER);
 	}
 
+	@ParameterizedTest
+	@NullSource
+	@ValueSource(strings = "bea")
+	void changeInPlaceDoesNotUndoALoginOrLogout(String next) {
+		request((session) -> session.setAttribute(CONTEXT, new Context("ann")));
+		ClusterSession slow = find();
+		slow.<Context>getAttribute(CONTEXT).name = "anne";
+		request((session) -> session.setAttribute(CONTEXT, (next != null) ? new Context(next) : null));
+		save(slow);
+		assertThat(Optional.ofNullable(find().<Context>getAttribute(CONTEXT)).map(Context::getName))
+			.isEqualTo(Optional.ofNullable(next));
+		assertThat(this.stored.principal()).isEqualTo((next != null) ? next : "");
+	}
+
+	@Test
+	void changeInPlaceRenamesTheUser() {
+		request((session) -> session.setAttribute(CONTEXT, new Context("ann")));
+		request((session) -> session.<Context>getAttribute(CONTEXT).name = "anne");
+		assertThat(this.stored.principal()).isEqualTo("anne");
+	}
+
 	@Test
 	void failedLoginIsSavedWithoutItsPassword() {
 		request((session) -> session.setAttribute("failure", new LoginFailure(new LoginFailure(null))));
@@ -133,6 +158,25 @@ class ClusterSessionTests {
 		Changes changes = session.changes();
 		this.stored = changes.applyTo(this.stored, this.stored.ids());
 		session.saved(changes);
+	}
+
+	/** Spring Session reads {@code authentication.name} of it. */
+	public static class Context implements Serializable {
+
+		private String name;
+
+		Context(String name) {
+			this.name = name;
+		}
+
+		public Context getAuthentication() {
+			return this;
+		}
+
+		public String getName() {
+			return this.name;
+		}
+
 	}
 
 	/** Has the shape of Spring Security's {@code AuthenticationException}. */
