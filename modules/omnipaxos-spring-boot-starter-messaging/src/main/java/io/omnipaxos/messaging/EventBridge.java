@@ -106,6 +106,15 @@ final class EventBridge implements ApplicationListener<PayloadApplicationEvent<?
 		// Unlike afterCommit, this is also called if it is registered during the commit.
 		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
+			/**
+			 * After the evictions of caches, so that receivers load new values, and
+			 * before transactional listeners, whose events would overtake this one.
+			 */
+			@Override
+			public int getOrder() {
+				return HIGHEST_PRECEDENCE + 1;
+			}
+
 			@Override
 			public void afterCompletion(int status) {
 				if (status == STATUS_COMMITTED) {

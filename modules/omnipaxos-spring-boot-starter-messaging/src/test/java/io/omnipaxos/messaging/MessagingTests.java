@@ -16,6 +16,7 @@ import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.messaging.Messages.JsonEvent;
 import io.omnipaxos.messaging.News.Headline;
+import io.omnipaxos.messaging.News.Sequel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,9 @@ class MessagingTests {
 	private final TestCluster cluster;
 
 	private final List<Browser> browsers = new ArrayList<>();
+
+	private final TransactionTemplate transactions = new TransactionTemplate(
+			new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
 
 	MessagingTests(TestCluster cluster) {
 		this.cluster = cluster;
@@ -157,18 +161,27 @@ class MessagingTests {
 
 	@Test
 	void eventIsSentAfterACommitAndNotAfterARollback() {
-		TransactionTemplate transactions = new TransactionTemplate(
-				new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
-		transactions.executeWithoutResult((transaction) -> {
+		this.transactions.executeWithoutResult((transaction) -> {
 			publish("rolled back");
 			transaction.setRollbackOnly();
 		});
-		transactions.executeWithoutResult((transaction) -> {
+		this.transactions.executeWithoutResult((transaction) -> {
 			publish("committed");
 			CompletableFuture.runAsync(() -> publish("meanwhile")).join();
 		});
 		awaitHeadlines(2, "meanwhile", "committed");
 		assertThat(headlines(1)).hasSize(3);
+	}
+
+	@Test
+	void eventOfATransactionalListenerFollowsThoseOfItsTransaction() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			this.cluster.context(1).publishEvent(new Sequel("third"));
+			publish("first");
+			publish("second");
+		});
+		awaitHeadlines(1, "first", "second", "third");
+		awaitHeadlines(2, "first", "second", "third");
 	}
 
 	@Test
