@@ -104,6 +104,19 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	 * @throws IllegalStateException if the cluster does not answer
 	 */
 	long evict(List<Integer> slots) {
+		return evict(slots, slots);
+	}
+
+	/**
+	 * Same as above, for a caller that gets the exception. That makes it skip its further
+	 * evictions, as Spring does with the other caches of a method, so any value may be
+	 * old.
+	 */
+	long evictOneOfSeveral(int slot) {
+		return evict(List.of(slot), List.of(Slots.ALL));
+	}
+
+	private long evict(List<Integer> slots, List<Integer> afterFailure) {
 		if (!this.nodeStarted.isDone() && isPartOfTheStart()) {
 			this.pending.addAll(slots);
 			return -1;
@@ -115,7 +128,7 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 			return index;
 		}
 		catch (RuntimeException ex) {
-			this.pending.addAll(slots);
+			this.pending.addAll(afterFailure);
 			throw ex;
 		}
 	}

@@ -52,6 +52,10 @@ final class Freshness {
 	}
 
 	synchronized void evicted(List<Integer> slots, long index) {
+		if (slots.contains(Slots.ALL)) {
+			missed(index + 1);
+			return;
+		}
 		for (int slot : slots) {
 			this.previous[slot] = this.lowest.getAndSet(slot, index + 1);
 		}

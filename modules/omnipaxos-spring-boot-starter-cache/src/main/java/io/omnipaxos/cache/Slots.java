@@ -37,6 +37,9 @@ final class Slots {
 	/** The slots of keys, followed by those of whole caches. */
 	static final int COUNT = (1 << KEY_BITS) + (1 << CACHE_BITS);
 
+	/** Is evicted to evict all slots. */
+	static final int ALL = -1;
+
 	/** Java specifies the result of their {@code hashCode}. */
 	private static final Set<Class<?>> HASHED = Set.of(String.class, Boolean.class, Character.class, Byte.class,
 			Short.class, Integer.class, Long.class, Float.class, Double.class);

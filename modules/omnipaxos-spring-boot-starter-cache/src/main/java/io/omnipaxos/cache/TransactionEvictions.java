@@ -45,7 +45,7 @@ final class TransactionEvictions implements TransactionSynchronization {
 	static void evict(Evictions evictions, int slot, Consumer<Long> update) {
 		if (!TransactionSynchronizationManager.isSynchronizationActive()
 				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-			update.accept(evictions.evict(List.of(slot)));
+			update.accept(evictions.evictOneOfSeveral(slot));
 			return;
 		}
 		TransactionEvictions current = current(evictions);

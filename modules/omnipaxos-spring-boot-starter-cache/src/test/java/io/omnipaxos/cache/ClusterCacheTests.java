@@ -197,17 +197,18 @@ class ClusterCacheTests {
 	}
 
 	@Test
-	void evictionThatHasFailedIsRepeated() {
-		OmniPaxosNode node = this.cluster.bean(1, OmniPaxosNode.class);
-		node.refuseWrites("a test");
-		try {
-			assertThatIllegalStateException().isThrownBy(() -> at(1).evict(this.key))
-				.withMessageContaining("stays pending");
-		}
-		finally {
-			node.refuseWrites(null);
-		}
-		await().until(() -> get(2, "new").equals("new"));
+	void evictionThatHasFailedIsRepeatedWithThoseThatItsCallerHasSkipped() {
+		whileWritesAreRefused(() -> assertThatIllegalStateException().isThrownBy(() -> at(1).evictFromTwo(this.key))
+			.withMessageContaining("stays pending"));
+		this.cluster.running().forEach(this::awaitFreed);
+	}
+
+	@Test
+	void evictionOfATransactionThatHasFailedIsRepeatedAndSparesOtherKeys() {
+		at(2).get("spared", () -> "kept");
+		whileWritesAreRefused(() -> this.transactions.executeWithoutResult((transaction) -> at(1).evict(this.key)));
+		awaitFreed(2);
+		withLease(() -> assertThat(cached(2, "spared")).isEqualTo("kept"));
 	}
 
 	@Test
@@ -220,11 +221,27 @@ class ClusterCacheTests {
 	@Test
 	void memoryOfValuesThatOthersHaveEvictedIsFreed() {
 		at(1).evict(this.key);
-		withLease(() -> {
-			manager(2).removeEvicted();
-			assertThat(((CaffeineCache) manager(2).getCache("prices")).getNativeCache().asMap())
+		awaitFreed(2);
+	}
+
+	/** Unlike a call that misses, this does not also happen when a lease ends. */
+	private void awaitFreed(long node) {
+		await().untilAsserted(() -> {
+			manager(node).removeEvicted();
+			assertThat(((CaffeineCache) manager(node).getCache("prices")).getNativeCache().asMap())
 				.doesNotContainKey(this.key);
 		});
+	}
+
+	private void whileWritesAreRefused(Runnable steps) {
+		OmniPaxosNode node = this.cluster.bean(1, OmniPaxosNode.class);
+		node.refuseWrites("a test");
+		try {
+			steps.run();
+		}
+		finally {
+			node.refuseWrites(null);
+		}
 	}
 
 	/** Repeats what needs a lease, which ends whenever the machine stalls. */

@@ -76,6 +76,10 @@ class Shop {
 		public void evict(Object key) {
 		}
 
+		@CacheEvict(cacheNames = { "offers", "prices" }, key = "#p0")
+		public void evictFromTwo(Object key) {
+		}
+
 		@CacheEvict(cacheNames = "prices", allEntries = true)
 		public void clear() {
 		}
