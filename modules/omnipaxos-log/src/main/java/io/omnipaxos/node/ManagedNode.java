@@ -326,7 +326,8 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	/**
 	 * Does the same as {@link #handOverVote()}, which assumes a timeout of 20 seconds.
 	 * @param timeout when the caller stops this node anyway. For three quarters of it,
-	 * the last voter of a log in memory waits until a possible successor has a copy
+	 * the last voter of a log in memory waits until a possible successor has a copy; for
+	 * one quarter if the voters that stay are no majority
 	 */
 	public CompletableFuture<Void> handOverVote(Duration timeout) {
 		return this.runtime.hasStarted() ? Callbacks.apart(this.runtime.changes().leave(timeout))

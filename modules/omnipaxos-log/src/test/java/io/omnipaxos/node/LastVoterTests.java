@@ -106,6 +106,20 @@ class LastVoterTests extends DroppedLogFixture {
 		assertKept(SLOW);
 	}
 
+	/** A platform may kill it early, and the other logs would lose their majority. */
+	@Test
+	void theLastVoterOfALogWaitsLessIfAnotherVoterStopsToo() {
+		rollBackToOneNode();
+		node(3).expectSuccessor(true);
+
+		CompletableFuture<Void> handOver = node(3).handOverVote(Duration.ofSeconds(24));
+		assertThat(CompletableFuture.allOf(handOver, node(5).handOverVote())).succeedsWithin(Duration.ofSeconds(17));
+		kill(3, 5);
+
+		awaitVoters(4, TEXTS, 4);
+		write(4, TEXTS);
+	}
+
 	@Test
 	void aLogThatItsSuccessorCouldNotCopyInTimeIsMissing() {
 		needLastVoterAndJoinWithoutACopy();

@@ -44,8 +44,8 @@ final class Candidacy {
 
 	private volatile long stopNanos;
 
-	/** How long the hand-over waits for copies. */
-	private volatile Duration patience = Duration.ZERO;
+	/** How long the hand-over may take. */
+	private volatile Duration timeout = Duration.ZERO;
 
 	private boolean ended;
 
@@ -100,7 +100,7 @@ final class Candidacy {
 	 * of reach now.
 	 */
 	Set<String> offered() {
-		if (!stops() || Duration.ofNanos(System.nanoTime() - this.stopNanos).compareTo(this.patience) >= 0) {
+		if (!stops() || Duration.ofNanos(System.nanoTime() - this.stopNanos).compareTo(patience()) >= 0) {
 			return Set.of();
 		}
 		Map<NodeId, Answer> heard = this.context.survey().heard();
@@ -113,9 +113,25 @@ final class Candidacy {
 	}
 
 	/**
+	 * Returns how long the hand-over waits for copies. No vote moves meanwhile, and a
+	 * platform may kill this node before its timeout: Docker does so after half of the
+	 * default. That must not cost the other logs their majority.
+	 */
+	private Duration patience() {
+		ClusterConfig present = this.context.present();
+		Map<NodeId, Answer> heard = this.context.survey().heard();
+		long staying = present.nodes()
+			.stream()
+			.filter((voter) -> !voter.equals(this.self) && this.context.isConnected(voter))
+			.map(heard::get)
+			.filter((answer) -> answer == null || !answer.stops())
+			.count();
+		return this.timeout.dividedBy(4).multipliedBy((staying >= present.prepareQuorum()) ? 3 : 1);
+	}
+
+	/**
 	 * Tells the others that this node stops, so that another one votes instead.
-	 * @param timeout when it stops anyway. The last quarter is for the other logs, which
-	 * may lose their majority if it still has its vote then
+	 * @param timeout when it stops anyway
 	 * @return future that completes when the cluster no longer needs this node
 	 */
 	synchronized CompletableFuture<Void> leave(Duration timeout) {
@@ -123,7 +139,7 @@ final class Candidacy {
 		if (open == null) {
 			open = this.ended ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
 			this.stopNanos = System.nanoTime();
-			this.patience = timeout.minus(timeout.dividedBy(4));
+			this.timeout = timeout;
 			this.handOver = open;
 		}
 		return open;
