@@ -222,6 +222,27 @@ class FoundingTests {
 	}
 
 	@Test
+	void anEmptyNodeReturnsToItsClusterWhileAnotherOneYieldsToThat() {
+		Map<NodeId, URI> nodes = Map.of(new NodeId(1), this.addresses.get(1), new NodeId(2), this.addresses.get(2),
+				new NodeId(3), this.addresses.get(3));
+		List<FoundInstance> majority = List.of(numbered(1, nodes, SECRET), numbered(2, nodes, SECRET));
+		FoundInstance before = numbered(3, nodes, SECRET);
+		majority.forEach((one) -> IntStream.range(0, 5).forEach((entry) -> one.append("booked")));
+		AtomicInteger named = new AtomicInteger(1);
+		FoundInstance later = start(0, SECRET, () -> this.addresses.subList(0, named.get()), 1);
+		later.append("its own");
+		named.set(4);
+		await().atMost(PATIENCE).until(later::refusesWrites);
+
+		before.kill();
+		majority.get(0).append("without node 3");
+		FoundInstance empty = numbered(3, nodes, SECRET);
+
+		assertThat(empty.first()).isEqualTo(majority.get(0).first());
+		await().atMost(PATIENCE).during(Duration.ofSeconds(3)).until(() -> !empty.refusesWrites());
+	}
+
+	@Test
 	void anInstanceAtTheAddressOfAnotherDeploymentJoinsItsOwn() {
 		URI reused = this.addresses.get(2);
 		List<URI> ofLive = new CopyOnWriteArrayList<>(List.of(this.addresses.get(0)));
@@ -246,8 +267,12 @@ class FoundingTests {
 	}
 
 	private FoundInstance numbered(int address, StreamSecurity security) {
-		FoundInstance started = FoundInstance.numbered(1, Map.of(new NodeId(1), this.addresses.get(address)),
-				new MemoryStorageFactory("numbered", 0), security);
+		return numbered(1, Map.of(new NodeId(1), this.addresses.get(address)), security);
+	}
+
+	private FoundInstance numbered(long pid, Map<NodeId, URI> nodes, StreamSecurity security) {
+		FoundInstance started = FoundInstance.numbered(pid, nodes,
+				new MemoryStorageFactory("numbered-" + pid, this.running.size()), security);
 		this.running.add(started);
 		return started;
 	}

@@ -49,6 +49,10 @@ final class Precedence {
 				|| !Collections.disjoint(own.voters().keySet(), other.voters().keySet())) {
 			return false;
 		}
+		// It may yield to the peers of this node, which then only looks new.
+		if (!other.second().isEmpty()) {
+			return true;
+		}
 		Meeting before = meeting(now);
 		long since = (before != null) ? before.since() : now;
 		// The members of the other cluster may all be replaced by younger ones.

@@ -76,6 +76,16 @@ class PrecedenceTests {
 	}
 
 	@Test
+	void aClusterThatYieldsItselfNeitherStopsANodeNorKeepsItStopped() {
+		Member yielding = other(11L, OLD).yieldingTo("at 2");
+
+		assertThat(yieldsTo(yielding, 0, 0)).isFalse();
+		assertThat(yieldsTo(other(11L, OLD), 0, 0)).isTrue();
+		assertThat(yieldsTo(yielding, 0, FORGOTTEN - 1)).isTrue();
+		assertThat(yieldsTo(yielding, FORGOTTEN, FORGOTTEN)).isFalse();
+	}
+
+	@Test
 	void neitherAnEmptyClusterNorItsOwnIsAnotherOne() {
 		Member sameLog = new Member(OWN.logs(), 5, Map.of(77L, ""), true, true, "", 11L, false, OLD);
 		Member sameVoter = new Member(Map.of("words", "2"), 1, OWN.voters(), true, true, "", 11L, false, OLD);
