@@ -110,7 +110,7 @@ public final class LogCursor {
 				this.sessions = this.sessions.with(last);
 				last = null;
 			}
-			if (follows(id, (last != null) ? last : this.sessions.of(id.pid()))) {
+			if (follows(entry, (last != null) ? last : this.sessions.of(id.pid()))) {
 				last = id;
 				admitted.add((entry instanceof Entry.StopSign sign) ? new Entry.StopSign(id, UNCHANGED, sign.metadata())
 						: entry);
@@ -122,9 +122,15 @@ public final class LogCursor {
 		return admitted;
 	}
 
-	private boolean follows(ProposalId id, @Nullable ProposalId last) {
+	/**
+	 * A log that was moved here may have stop-signs that no leader has admitted, with any
+	 * number: that of a fork, or the one with which an added log begins.
+	 */
+	private boolean follows(Entry entry, @Nullable ProposalId last) {
+		ProposalId id = entry.id();
 		if (last == null) {
-			return id.seq() == 1 && id.session() >= this.sessions.firstSessionOfOthers();
+			return (id.seq() == 1 || entry instanceof Entry.StopSign)
+					&& id.session() >= this.sessions.firstSessionOfOthers();
 		}
 		return (id.session() > last.session()) ? id.seq() == 1
 				: id.session() == last.session() && id.seq() == last.seq() + 1;

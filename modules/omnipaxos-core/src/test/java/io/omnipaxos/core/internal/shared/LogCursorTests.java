@@ -59,6 +59,15 @@ class LogCursorTests {
 					(sign) -> assertThat(sign.next()).isEqualTo(SharedStorage.CONFIGURATION));
 	}
 
+	/** A fork has one, and so has a log that a release has added. */
+	@Test
+	void aStopSignOfAnUnknownNodeIsAdmittedOnceWithAnyNumber() {
+		Entry sign = new Entry.StopSign(entry(2, 1, 7).id(), ClusterConfig.of(3, 2), Payload.EMPTY);
+
+		assertThat(take(sign)).hasSize(1);
+		assertThat(take(sign)).isEmpty();
+	}
+
 	@Test
 	void theAnchorHasTheBatchesThatNoWriterHasRead() {
 		Batch first = new Batch(1, 0, 11, List.of());
