@@ -117,8 +117,9 @@ public final class OmniPaxos {
 		ReplicaLog log = new ReplicaLog(storage, stored, present);
 		ConfigurationCheck.mayGoOn(stored, log, present, server);
 		long session = log.ballots().startSession(stored.session() + 1);
-		outbox.speaksOf(log::identity, log::sessions);
 		this.local = new LocalReplica(present, server, storageId, log, outbox);
+		SameBranch branch = new SameBranch(this.local);
+		outbox.speaksOf(log::identity, branch::forks);
 		this.local.knows(cluster);
 		this.proposals = new Proposals(this.local, session);
 		this.barriers = new ReadBarriers(this.local, session);
@@ -126,7 +127,7 @@ public final class OmniPaxos {
 		this.source = new DecidedSource(this.local);
 		this.compactor = new Compactor(this.local, this.delivery, snapshots, here);
 		this.lasting = new Lasting(session, this.proposals, this.barriers, this.delivery, this.source, this.compactor,
-				new SameBranch(this.local));
+				branch);
 		this.epoch = Epoch.first(this.local, this.lasting);
 		if (!present.isSameAs(cluster)) {
 			this.local.tellMembers();
@@ -272,6 +273,7 @@ public final class OmniPaxos {
 			throw new IllegalArgumentException("%s has other nodes than %s".formatted(next, this.local.self()));
 		}
 		if (!this.local.peers().isEmpty()) {
+			this.epoch.sequencePaxos().resign();
 			this.local.log().decideAll(Fork.of(this.local.self(), this.local.log(), millis), next);
 		}
 	}

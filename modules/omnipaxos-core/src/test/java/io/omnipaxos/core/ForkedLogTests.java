@@ -10,16 +10,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 import io.omnipaxos.core.message.ElectionMessage;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
+import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.MemoryStorage;
+import io.omnipaxos.core.storage.StorageOp;
+import io.omnipaxos.core.storage.StoredState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,6 +225,58 @@ class ForkedLogTests {
 		assertThat(texts(2)).isEqualTo("ab");
 	}
 
+	/** Two of five voters remain, and one has missed the last entry. */
+	@Test
+	void aFollowerOfTheLeaderThatContinuesAloneFollows() {
+		core(1).changeMembers(members(2, 1, 2, 3, 7, 8), Payload.EMPTY);
+		run(1, 2, 3);
+		append(1, "b");
+		run(1, 2);
+		append(1, "c");
+		this.inFlight.clear();
+
+		core(1).continueAlone(members(4, 1), this.millis);
+		run(1, 2);
+
+		assertThat(this.stopped).isEmpty();
+		assertThat(texts(2)).isEqualTo("abc");
+	}
+
+	/** Node 2 has fetched entries of the fork, and not yet its stop-sign. */
+	@Test
+	void aNodeThatFetchesFromOneThatIsStillFetchingFollows() {
+		append(1, "b", "c");
+		continueAlone(1, 3);
+		this.lost = (one) -> one.from().value() == 1 && texts(2).length() > 1;
+		run(1, 2);
+		run(2, 4);
+		assertThat(texts(4)).isEqualTo("ab");
+		this.lost = (one) -> false;
+
+		run(1, 2, 4);
+
+		assertThat(this.stopped).isEmpty();
+		assertThat(texts(4)).isEqualTo("abc");
+	}
+
+	/** The snapshot still has the first fork. */
+	@Test
+	void aNewNodeFollowsALogThatHasForgottenOneOfItsForks() {
+		continueAlone(1, 3);
+		append(1, "b");
+		apply(Afterwards.SNAPSHOT);
+		core(1).changeMembers(members(4, 1, 2), Payload.EMPTY);
+		run(1, 2);
+		node(1).storeProposalsOfLaterNodes();
+		continueAlone(1, 6);
+		add(5);
+
+		run(1, 2, 5);
+
+		assertThat(this.stopped).isEmpty();
+		assertThat(List.of(core(2), core(5))).allMatch((core) -> core.status().configurationId() == 6);
+	}
+
 	private void apply(Afterwards afterwards) {
 		if (afterwards == Afterwards.SNAPSHOT) {
 			core(1).snapshot(null, true);
@@ -312,6 +370,20 @@ class ForkedLogTests {
 				.withLimits(LIMITS);
 			this.core = new OmniPaxos(FIRST, server, this.storage, new JoiningFolder());
 			settle();
+		}
+
+		/** Fills the session table. */
+		void storeProposalsOfLaterNodes() {
+			StoredState state = this.storage.load();
+			List<Entry> entries = LongStream.range(0, SessionTable.MOST)
+				.<Entry>mapToObj(
+						(at) -> new Entry.Command(new ProposalId(new NodeId(100 + at), 2000 + at, 1), Payload.EMPTY))
+				.toList();
+			SessionTable sessions = state.decidedSessions()
+				.with(SessionTable.of(entries.stream().map(Entry::id).toList()));
+			this.storage.write(List.of(new StorageOp.Append(state.acceptedIndex(), entries),
+					new StorageOp.SetDecided(state.acceptedIndex() + entries.size(), sessions, state.lineage())));
+			restart();
 		}
 
 		void tick() {

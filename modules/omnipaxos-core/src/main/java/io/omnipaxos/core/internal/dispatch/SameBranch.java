@@ -36,10 +36,24 @@ public final class SameBranch {
 
 	/** Tells a node the forks of this log, if it has any. */
 	public void warn(NodeId node) {
-		List<Fork> own = Fork.in(this.local.log().sessions());
-		if (!own.isEmpty() && !node.equals(this.local.self())) {
-			this.local.outbox().send(node, new Forks(Fork.table(own)));
+		SessionTable own = forks();
+		if (!own.last().isEmpty() && !node.equals(this.local.self())) {
+			this.local.outbox().send(node, new Forks(own));
 		}
+	}
+
+	/**
+	 * Returns the forks that this log names: its own, and those whose entries it has
+	 * begun to fetch, as other nodes may fetch these from here.
+	 */
+	public SessionTable forks() {
+		ReplicaLog log = this.local.log();
+		List<Fork> own = Fork.in(log.sessions());
+		if (!this.followed.isEmpty() && log.decided() == this.followedTo) {
+			Stream<Fork> begun = this.followed.stream().filter((fork) -> fork.common() < this.followedTo);
+			own = Stream.concat(own.stream(), begun).toList();
+		}
+		return Fork.table(own, log.sessions());
 	}
 
 	/**
@@ -53,7 +67,7 @@ public final class SameBranch {
 		long decided = log.decided();
 		List<Fork> theirs = Fork.in(forks);
 		List<Fork> lacking = theirs.stream().filter((fork) -> !fork.isIn(log.sessions())).toList();
-		List<Fork> onlyHere = Fork.in(log.sessions()).stream().filter((fork) -> !theirs.contains(fork)).toList();
+		List<Fork> onlyHere = Fork.in(log.sessions()).stream().filter((fork) -> !fork.isNamedIn(forks)).toList();
 		if (!lacking.isEmpty() && onlyHere.stream().anyMatch((own) -> lacking.stream().allMatch(own::isAfter))) {
 			warn(from);
 			return;

@@ -23,6 +23,9 @@ public record Fork(ProposalId id) {
 	/** The range above this one belongs to restored proposals. */
 	private static final long FIRST_NODE = Long.MAX_VALUE - (2L << BITS);
 
+	/** Stands for the forks that a log may have forgotten. */
+	private static final NodeId FORGOTTEN = new NodeId(FIRST_NODE - 1);
+
 	/** Returns the fork of a log that a node continues now. */
 	public static Fork of(NodeId self, ReplicaLog log, long millis) {
 		long earliest = Math.max(latest(in(log.sessions())) + 1, log.sessions().firstSessionOfOthers());
@@ -41,9 +44,17 @@ public record Fork(ProposalId id) {
 		return all.stream().filter((id) -> (id.pid().value() - FIRST_NODE) >>> BITS == 0).map(Fork::new).toList();
 	}
 
-	/** Returns a table with nothing but forks. */
-	public static SessionTable table(List<Fork> forks) {
-		return SessionTable.of(forks.stream().map(Fork::id).toList());
+	/**
+	 * Returns the table in which a log names its forks, empty if it has none. It also
+	 * says up to which time the log may have forgotten others.
+	 */
+	public static SessionTable table(List<Fork> forks, SessionTable sessions) {
+		if (forks.isEmpty()) {
+			return SessionTable.EMPTY;
+		}
+		SessionTable named = SessionTable.of(forks.stream().map(Fork::id).toList());
+		long remembered = sessions.firstSessionOfOthers();
+		return (remembered > 0) ? named.with(new ProposalId(FORGOTTEN, remembered, 1)) : named;
 	}
 
 	private static long latest(List<Fork> forks) {
@@ -61,6 +72,14 @@ public record Fork(ProposalId id) {
 	/** Whether a log has this fork, or may have forgotten it among many later nodes. */
 	public boolean isIn(SessionTable sessions) {
 		return sessions.covers(this.id) || this.id.session() < sessions.firstSessionOfOthers();
+	}
+
+	/**
+	 * Whether another log has this fork or may have forgotten it, by its {@link #table}.
+	 */
+	public boolean isNamedIn(SessionTable forks) {
+		ProposalId forgotten = forks.of(FORGOTTEN);
+		return forks.covers(this.id) || (forgotten != null && this.id.session() < forgotten.session());
 	}
 
 	/** Orders forks by their time, in the same way on all nodes. */

@@ -11,7 +11,6 @@ import io.omnipaxos.core.Effects;
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.PieceReading;
 import io.omnipaxos.core.SnapshotTask;
-import io.omnipaxos.core.internal.log.Fork;
 import io.omnipaxos.core.message.CatchUpMessage;
 import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.Envelope;
@@ -38,7 +37,7 @@ public final class Outbox {
 
 	private LongSupplier log = () -> 0;
 
-	private Supplier<SessionTable> sessions = () -> SessionTable.EMPTY;
+	private Supplier<SessionTable> forks = () -> SessionTable.EMPTY;
 
 	private List<Envelope> messages = new ArrayList<>();
 
@@ -56,9 +55,9 @@ public final class Outbox {
 	}
 
 	/** Sets the sources of the identity and the forks that this node's messages name. */
-	public void speaksOf(LongSupplier identity, Supplier<SessionTable> decided) {
+	public void speaksOf(LongSupplier identity, Supplier<SessionTable> forks) {
 		this.log = identity;
-		this.sessions = decided;
+		this.forks = forks;
 	}
 
 	/** Uses the next configuration for this node's messages. */
@@ -68,7 +67,7 @@ public final class Outbox {
 
 	/** Sends a message that need not wait for the write. */
 	public void send(NodeId to, Message message) {
-		this.messages.add(envelope(to, this.log.getAsLong(), this.sessions.get(), message));
+		this.messages.add(envelope(to, this.log.getAsLong(), this.forks, message));
 	}
 
 	/**
@@ -80,9 +79,9 @@ public final class Outbox {
 			this.readings = new ArrayList<>(FEW);
 		}
 		long now = this.log.getAsLong();
-		SessionTable decided = this.sessions.get();
+		SessionTable named = this.forks.get();
 		this.readings.add(new PieceReading(to, (source) -> Optional.ofNullable(piece.apply(source))
-			.map((message) -> envelope(to, now, decided, message))));
+			.map((message) -> envelope(to, now, () -> named, message))));
 	}
 
 	/** Requests a snapshot from the owner. */
@@ -90,13 +89,13 @@ public final class Outbox {
 		this.snapshot = task;
 	}
 
-	private Envelope envelope(NodeId to, long holds, SessionTable decided, Message message) {
+	private Envelope envelope(NodeId to, long holds, Supplier<SessionTable> named, Message message) {
 		return new Envelope(this.self, to, this.configurationId, holds,
-				(message instanceof CatchUpMessage catchUp) ? withForks(catchUp, Fork.in(decided)) : message);
+				(message instanceof CatchUpMessage catchUp) ? withForks(catchUp, named.get()) : message);
 	}
 
-	private static Message withForks(CatchUpMessage message, List<Fork> forks) {
-		return forks.isEmpty() ? message : new Forked(Fork.table(forks), message);
+	private static Message withForks(CatchUpMessage message, SessionTable forks) {
+		return forks.last().isEmpty() ? message : new Forked(forks, message);
 	}
 
 	/** Sends a message once the write is durable, unless the result is {@code null}. */

@@ -80,6 +80,16 @@ public final class SequencePaxos {
 		play(obedient());
 	}
 
+	/**
+	 * Makes a leader stop leading before it decides entries without a majority. Its
+	 * followers may only get those together with the fork.
+	 */
+	public void resign() {
+		if (this.role.role().leads()) {
+			play(obedient());
+		}
+	}
+
 	public RoleState role() {
 		return this.role;
 	}
