@@ -148,9 +148,6 @@ class HandOverTests {
 		await().until(() -> voters(3, TEXTS), (now) -> now.size() == 3 && !now.contains(1L));
 		this.cluster.kill(new NodeId(2));
 		awaitVoters(3, TEXTS, 3L, 4L, 5L);
-		// A log that has not heard its new voters yet would be taken from them, too.
-		await().until(() -> node(3).log(TEXTS).status().connectivity(),
-				(heard) -> heard.leader() && heard.prepareQuorum());
 		await().until(node(3)::canContinueAlone);
 
 		resultOf(node(3).continueAlone());

@@ -1,8 +1,11 @@
 package io.omnipaxos.node;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
+import io.omnipaxos.core.message.NodeMessage.Answer;
+import io.omnipaxos.core.message.NodeMessage.Question;
 import io.omnipaxos.core.model.NodeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +18,7 @@ import static io.omnipaxos.node.LossyTransport.losing;
 import static io.omnipaxos.node.TestCluster.TEXTS;
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 /** The majority is lost, and a node without a vote has the longest log. */
@@ -62,6 +66,23 @@ class LoneNodeTests {
 		this.deaf = NodeId.NONE;
 
 		awaitRefusal(AHEAD);
+	}
+
+	/** A log also hears no majority for a moment after its voters have changed. */
+	@Test
+	void aLogIsNotTakenFromVotersThatAnswer() {
+		AtomicBoolean late = new AtomicBoolean();
+		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5)))
+			.decorating(losing((log, message) -> late.get() && message.to().equals(VOTER)
+					&& !(message.message() instanceof Question || message.message() instanceof Answer)));
+		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
+		late.set(true);
+		await().until(() -> node(VOTER).log(TEXTS).status().connectivity(),
+				(heard) -> !heard.leader() && !heard.prepareQuorum());
+
+		assertThatThrownBy(() -> resultOf(node(VOTER).continueAlone())).rootCause()
+			.hasMessageContaining("The cluster has a majority");
 	}
 
 	private void loseMajorityWithout(NodeId behind) {

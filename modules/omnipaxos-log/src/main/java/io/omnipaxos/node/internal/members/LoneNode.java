@@ -21,6 +21,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import io.omnipaxos.node.internal.members.Survey.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 		replicas.removeAll(missing);
 		long now = System.currentTimeMillis();
 		for (Replica replica : replicas) {
-			if (hasMajority(replica.view().status())) {
+			if (hasMajority(replica)) {
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
@@ -99,7 +100,8 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			return "The logs of %s are not in memory, so it may return with them"
 				.formatted(this.context.names(lasting));
 		}
-		if (statuses().anyMatch(LoneNode::hasMajority) && statuses().noneMatch(this::isStranded)) {
+		List<Replica> logs = this.context.replicas();
+		if (logs.stream().anyMatch(this::hasMajority) && logs.stream().noneMatch(this::isStranded)) {
 			return "The cluster has a majority, and needs no other one";
 		}
 		if (mayBeMissing(this.context.first())) {
@@ -119,7 +121,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 	List<NodeId> nodesAhead() {
 		Map<NodeId, Set<Progress>> others = new TreeMap<>();
 		for (Replica replica : this.context.replicas()) {
-			if (!hasMajority(replica.view().status())) {
+			if (!hasMajority(replica)) {
 				progressOfOthers(replica.view())
 					.forEach((node, progress) -> others.computeIfAbsent(node, (first) -> EnumSet.noneOf(Progress.class))
 						.add(progress));
@@ -156,20 +158,55 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 		return others;
 	}
 
-	private static boolean hasMajority(ReplicaStatus log) {
-		return log.connectivity().leader() || log.connectivity().prepareQuorum();
+	/**
+	 * One heartbeat round shows no loss: a log also finds no majority right after its
+	 * voters have changed. Where all nodes report, their reports count, too.
+	 */
+	private boolean hasMajority(Replica replica) {
+		ReplicaStatus log = replica.view().status();
+		if (log.connectivity().leader() || log.connectivity().prepareQuorum()) {
+			return true;
+		}
+		ClusterConfig voters = log.configuration();
+		return this.automatic && !LogReport.isUntouched(replica)
+				&& voters.nodes()
+					.stream()
+					.filter((voter) -> mayVote(voter, replica.view().log(), voters))
+					.count() >= voters.prepareQuorum();
+	}
+
+	/**
+	 * A connected voter counts unless it has said otherwise, or failed to answer.
+	 */
+	private boolean mayVote(NodeId voter, String log, ClusterConfig voters) {
+		if (!isThere(voter)) {
+			return false;
+		}
+		if (this.context.survey().lacksNewsOf(voter)) {
+			return true;
+		}
+		Answer answer = this.context.survey().answers().get(voter);
+		LogReport report = (answer != null) ? answer.report().logs().get(log) : null;
+		if (report == null || !report.runs() || report.waits()) {
+			return false;
+		}
+		// In an earlier configuration, it has not learnt of its vote yet.
+		return report.configurationId() < voters.configurationId()
+				|| (report.configurationId() == voters.configurationId() && !report.learner());
+	}
+
+	private boolean isThere(NodeId node) {
+		return node.equals(this.self) || this.context.isConnected(node);
 	}
 
 	/**
 	 * A log that only some nodes have may lose its majority while the others keep theirs.
 	 */
-	private boolean isStranded(ReplicaStatus log) {
+	private boolean isStranded(Replica replica) {
+		ReplicaStatus log = replica.view().status();
 		ClusterConfig voters = log.configuration();
-		long connected = voters.nodes()
-			.stream()
-			.filter((node) -> node.equals(this.self) || this.context.isConnected(node))
-			.count();
-		return log.indexes().decided() > 0 && !hasMajority(log) && connected < voters.prepareQuorum()
+		long connected = voters.nodes().stream().filter(this::isThere).count();
+		return log.indexes().decided() > 0 && !hasMajority(replica) && connected < voters.prepareQuorum()
 				&& !voters.isSameAs(this.context.present());
 	}
 

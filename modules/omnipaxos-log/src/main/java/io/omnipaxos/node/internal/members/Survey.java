@@ -217,6 +217,12 @@ final class Survey {
 		return !node.equals(this.self) && state.answer() == null && !state.silent();
 	}
 
+	/** Returns whether a node has neither answered nor failed to in the last seconds. */
+	boolean lacksNewsOf(NodeId node) {
+		Asked state = this.asked.get(node);
+		return awaits(node) || (state != null && System.nanoTime() - state.dueNanos() > 2 * PATIENCE.toNanos());
+	}
+
 	/** Returns whether a node is connected in any log. */
 	boolean hears(NodeId node) {
 		return this.replicas.values()
