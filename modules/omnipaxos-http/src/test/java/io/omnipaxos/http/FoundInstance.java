@@ -37,9 +37,9 @@ final class FoundInstance {
 
 	private final PeerStreams streams;
 
-	private final PeerStreamServer server;
-
 	private final OmniPaxosNode node;
+
+	private PeerStreamServer server;
 
 	private CompletableFuture<Void> started = new CompletableFuture<>();
 
@@ -48,8 +48,13 @@ final class FoundInstance {
 		this.storage = storage;
 		this.streams = streams;
 		this.node = builder.storage(storage).transport(streams).log(TYPE).build();
+		this.server = serve();
+	}
+
+	private PeerStreamServer serve() {
 		try {
-			this.server = new PeerStreamServer(streams, new InetSocketAddress(address.getHost(), address.getPort()));
+			return new PeerStreamServer(this.streams,
+					new InetSocketAddress(this.address.getHost(), this.address.getPort()));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -125,6 +130,19 @@ final class FoundInstance {
 
 	boolean refusesWrites() {
 		return this.node.writesRefused() != null;
+	}
+
+	OmniPaxosNode node() {
+		return this.node;
+	}
+
+	/** The instance gets no more messages. */
+	void closePort() {
+		this.server.close();
+	}
+
+	void openPort() {
+		this.server = serve();
 	}
 
 	void kill() {

@@ -60,13 +60,22 @@ public final class StreamAdmission {
 							+ " 'omnipaxos.server.pid'.");
 		}
 		String members = Members.of(cluster);
-		if (sameConfiguration && !opening.members().equals(members)) {
+		if (sameConfiguration && isOfFirstNodes(cluster) && !opening.members().equals(members)) {
 			throw new StreamRefusedException(409,
 					"This node has the members and quorums %s, and the sender %s".formatted(members, opening.members()),
 					"Name the same 'omnipaxos.cluster.nodes' and 'omnipaxos.cluster.flexible-quorum' on every node;"
 							+ " a cluster that has been in use keeps those that it had.");
 		}
 		return peer;
+	}
+
+	/**
+	 * Whether settings or founders may have named a configuration, and not a log. After a
+	 * node has continued alone, two logs may reach the same number with other members,
+	 * and have to connect to find out which of them stops.
+	 */
+	private boolean isOfFirstNodes(ClusterConfig cluster) {
+		return cluster.configurationId() == (this.directory.isFound() ? 1 : this.self.configurationId());
 	}
 
 	/** Records the address of an accepted sender, which may have changed. */
