@@ -2,6 +2,7 @@ package io.omnipaxos.session;
 
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class SessionTable implements FewEvents {
 	/** The pause while further sessions have expired. */
 	private static final long SHORT_PAUSE = 500;
 
-	/** Sessions that one command ends. Their events take a third of their room. */
+	/** About the IDs that one command ends. Their events take a third of their room. */
 	private static final int MAX_SWEPT = 2000;
 
 	private final Map<String, StoredSession> ofUsers = new LinkedHashMap<>();
@@ -114,24 +115,28 @@ final class SessionTable implements FewEvents {
 		}
 	}
 
-	private boolean end(String key, boolean expired, Applied at) {
+	/**
+	 * Returns the number of events. Old IDs get one, too: a WebSocket is known by the ID
+	 * of its handshake.
+	 */
+	private int end(String key, boolean expired, Applied at) {
 		StoredSession session = remove(key);
-		if (session != null) {
-			session.ids().current().forEach((id) -> at.publish(new Ended(id, expired, at.time().toEpochMilli())));
-		}
-		return session != null;
+		List<String> ids = (session != null) ? session.ids().all() : List.of();
+		ids.forEach((id) -> at.publish(new Ended(id, expired, at.time().toEpochMilli())));
+		return ids.size();
 	}
 
 	/**
 	 * Drops anonymous sessions, except one. After a limit was lowered, it takes turns.
 	 */
 	private void shrinkTo(long limit, String spared, Applied at) {
-		for (int dropped = 0; size() > limit && dropped < MAX_SWEPT; dropped++) {
+		int ended = 0;
+		while (size() > limit && ended < MAX_SWEPT) {
 			Optional<String> oldest = this.anonymous.keySet().stream().filter((key) -> !key.equals(spared)).findFirst();
 			if (oldest.isEmpty()) {
 				return;
 			}
-			end(oldest.get(), true, at);
+			ended += end(oldest.get(), true, at);
 		}
 	}
 
@@ -225,7 +230,7 @@ final class SessionTable implements FewEvents {
 
 		@Override
 		public Boolean applyTo(SessionTable table, Applied at) {
-			return table.end(table.keyOf(this.id), false, at);
+			return table.end(table.keyOf(this.id), false, at) > 0;
 		}
 
 	}
@@ -235,16 +240,20 @@ final class SessionTable implements FewEvents {
 
 		@Override
 		public Boolean applyTo(SessionTable table, Applied at) {
-			List<String> expired = table.all()
+			Iterator<String> expired = table.all()
 				.filter((session) -> session.getValue().end() <= at.time().toEpochMilli())
 				.limit(MAX_SWEPT)
 				.map(Map.Entry::getKey)
-				.toList();
-			expired.forEach((key) -> table.end(key, true, at));
+				.toList()
+				.iterator();
+			int ended = 0;
+			while (expired.hasNext() && ended < MAX_SWEPT) {
+				ended += table.end(expired.next(), true, at);
+			}
 			table.nextSweep = StoredSession.NEVER;
 			long first = table.all().mapToLong((session) -> session.getValue().end()).min().orElse(StoredSession.NEVER);
-			table.sweepAt(first, (expired.size() == MAX_SWEPT) ? SHORT_PAUSE : SWEEP_PAUSE, at);
-			return !expired.isEmpty();
+			table.sweepAt(first, (ended >= MAX_SWEPT) ? SHORT_PAUSE : SWEEP_PAUSE, at);
+			return ended > 0;
 		}
 
 	}

@@ -77,6 +77,19 @@ class SessionTableTests {
 	}
 
 	@Test
+	void sessionsWithManyIdsAreRemovedInSmallerSteps() {
+		for (int i = 0; i < 2500; i++) {
+			String storedId = (i % 50 != 0) ? "id " + (i - 1) : null;
+			new Save("id " + i, storedId, new Changes(0, 0, TIMEOUT, "", Map.of(), Map.of(), List.of()), Long.MAX_VALUE)
+				.applyTo(this.table, at());
+		}
+		this.now = TIMEOUT;
+		Applied first = at();
+		new Sweep().applyTo(this.table, first);
+		assertThat(first.published()).hasSize(2000);
+	}
+
+	@Test
 	void slowRequestDoesNotMoveTheLastAccessBack() {
 		save("id", null, "");
 		new Touch(Map.of("id", 5000L)).applyTo(this.table, at());
@@ -116,7 +129,7 @@ class SessionTableTests {
 		save("second", "old", "ann");
 		Applied logout = at();
 		new Delete("old").applyTo(this.table, logout);
-		assertThat(logout.published()).map((event) -> ((Ended) event).id()).containsExactly("first", "second");
+		assertThat(logout.published()).map((event) -> ((Ended) event).id()).containsExactly("old", "first", "second");
 		assertThat(save("third", "old", "ann")).isEqualTo(Outcome.ENDED);
 		assertThat(this.table).usingRecursiveComparison().ignoringFields("nextSweep").isEqualTo(new SessionTable());
 	}
