@@ -16,7 +16,8 @@ import org.springframework.session.FindByIndexNameSessionRepository;
  *
  * @param timeout new timeout, if it has changed
  * @param principal name of the user in the request's copy, or an empty text
- * @param expected attributes that are only set if they still have this {@link #digest}
+ * @param expected attributes that are only set if they still have this {@link #digest},
+ * or are {@link #PRESENT}
  */
 record Changes(long created, long accessed, @Nullable Long timeout, String principal, Map<String, byte[]> set,
 		Map<String, String> expected, List<String> removed) {
@@ -24,6 +25,9 @@ record Changes(long created, long accessed, @Nullable Long timeout, String princ
 	/** The attributes that say who is logged in. */
 	static final List<String> LOGIN = List.of("SPRING_SECURITY_CONTEXT",
 			FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
+
+	/** Expects any value. */
+	static final String PRESENT = "*";
 
 	/** Returns an empty text for an absent attribute. */
 	static String digest(byte @Nullable [] value) {
@@ -39,7 +43,8 @@ record Changes(long created, long accessed, @Nullable Long timeout, String princ
 	StoredSession applyTo(StoredSession old, SessionIds ids) {
 		Map<String, byte[]> accepted = new TreeMap<>(this.set);
 		this.expected.forEach((name, digest) -> {
-			if (!digest.equals(digest(old.attributes().get(name)))) {
+			byte[] value = old.attributes().get(name);
+			if (digest.equals(PRESENT) ? value == null : !digest.equals(digest(value))) {
 				accepted.remove(name);
 			}
 		});

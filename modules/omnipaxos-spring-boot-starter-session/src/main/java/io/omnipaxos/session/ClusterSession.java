@@ -77,10 +77,10 @@ final class ClusterSession implements Session {
 	synchronized @Nullable Changes changes() {
 		Map<String, byte[]> set = changedInPlace();
 		Map<String, String> expected = new TreeMap<>();
-		// Reading a user may fill a field. That must not undo a login or a logout.
-		Changes.LOGIN.stream()
-			.filter(set::containsKey)
-			.forEach((name) -> expected.put(name, Changes.digest(this.found.get(name))));
+		// Reading an object may fill a field. That must not undo a removal or a login.
+		set.keySet()
+			.forEach((name) -> expected.put(name,
+					Changes.LOGIN.contains(name) ? Changes.digest(this.found.get(name)) : Changes.PRESENT));
 		List<String> removed = new ArrayList<>();
 		for (String name : this.assigned) {
 			Object value = this.session.getAttribute(name);
@@ -91,6 +91,9 @@ final class ClusterSession implements Session {
 			byte[] bytes = this.codec.encode(name, value);
 			if (!Arrays.equals(bytes, this.before.get(name))) {
 				set.put(name, bytes);
+				if (isStoredBean(name)) {
+					expected.put(name, Changes.PRESENT);
+				}
 			}
 			else if (addsTo(this.found.get(name), bytes)) {
 				set.put(name, bytes);
@@ -103,6 +106,11 @@ final class ClusterSession implements Session {
 		return new Changes(getCreationTime().toEpochMilli(), getLastAccessedTime().toEpochMilli(),
 				this.timeoutChanged ? timeout() : null,
 				Objects.requireNonNullElse(PRINCIPALS.resolveIndexValueFor(this.session), ""), set, expected, removed);
+	}
+
+	/** Such a bean counts as assigned, but can only have changed in place. */
+	private boolean isStoredBean(String name) {
+		return this.beans.contains(name) && this.found.containsKey(name) && this.before.containsKey(name);
 	}
 
 	private Map<String, byte[]> changedInPlace() {

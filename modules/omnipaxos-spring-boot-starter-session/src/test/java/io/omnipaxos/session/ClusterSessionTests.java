@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -18,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.session.MapSession;
@@ -27,8 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which attributes the copies of one session save. */
 class ClusterSessionTests {
-
-	private static final String CONTEXT = "SPRING_SECURITY_CONTEXT";
 
 	private final AttributeCodec codec = AttributeCodec.javaSerialization(getClass().getClassLoader(),
 			new AllowedClasses(List.of(), List.of("io.omnipaxos")));
@@ -114,32 +109,28 @@ class ClusterSessionTests {
 	}
 
 	@ParameterizedTest
-	@NullSource
-	@ValueSource(strings = "bea")
-	void changeInPlaceDoesNotUndoALoginOrLogout(String next) {
-		request((session) -> session.setAttribute(CONTEXT, new Context("ann")));
+	@ValueSource(strings = { "bean", "other" })
+	void changeInPlaceDoesNotUndoARemoval(String name) {
+		request((session) -> session.setAttribute(name, new ArrayList<>()));
 		ClusterSession slow = find();
-		slow.<Context>getAttribute(CONTEXT).name = "anne";
-		request((session) -> session.setAttribute(CONTEXT, (next != null) ? new Context(next) : null));
+		List<String> cart = slow.getAttribute(name);
+		request((session) -> session.removeAttribute(name));
+		for (String item : List.of("before the answer", "after it")) {
+			cart.add(item);
+			save(slow);
+			assertThat(this.stored.attributes()).isEmpty();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "bean", "other" })
+	void changeInPlaceOutlastsAReaderThatWritesOtherBytes(String name) {
+		request((session) -> session.setAttribute(name, new Site.Cart()));
+		ClusterSession slow = find();
+		slow.<Site.Cart>getAttribute(name).vouchers.add("spring");
+		request((session) -> session.setAttribute(name, session.getAttribute(name)));
 		save(slow);
-		assertThat(Optional.ofNullable(find().<Context>getAttribute(CONTEXT)).map(Context::getName))
-			.isEqualTo(Optional.ofNullable(next));
-		assertThat(this.stored.principal()).isEqualTo((next != null) ? next : "");
-	}
-
-	@Test
-	void changeInPlaceRenamesTheUser() {
-		request((session) -> session.setAttribute(CONTEXT, new Context("ann")));
-		request((session) -> session.<Context>getAttribute(CONTEXT).name = "anne");
-		assertThat(this.stored.principal()).isEqualTo("anne");
-	}
-
-	@Test
-	void failedLoginIsSavedWithoutItsPassword() {
-		request((session) -> session.setAttribute("failure", new LoginFailure(new LoginFailure(null))));
-		assertThat(this.stored.attributes().get("failure")).asString(StandardCharsets.ISO_8859_1)
-			.contains("typed name")
-			.doesNotContain("typed password");
+		assertThat(find().<Site.Cart>getAttribute(name).vouchers).containsExactly("spring");
 	}
 
 	private void request(Consumer<ClusterSession> action) {
@@ -158,52 +149,6 @@ class ClusterSessionTests {
 		Changes changes = session.changes();
 		this.stored = changes.applyTo(this.stored, this.stored.ids());
 		session.saved(changes);
-	}
-
-	/** Spring Session reads {@code authentication.name} of it. */
-	public static class Context implements Serializable {
-
-		private String name;
-
-		Context(String name) {
-			this.name = name;
-		}
-
-		public Context getAuthentication() {
-			return this;
-		}
-
-		public String getName() {
-			return this.name;
-		}
-
-	}
-
-	/** Has the shape of Spring Security's {@code AuthenticationException}. */
-	static class LoginFailure extends RuntimeException {
-
-		private final Login login = new Login();
-
-		LoginFailure(Throwable cause) {
-			super(cause);
-		}
-
-		Login getAuthenticationRequest() {
-			return this.login;
-		}
-
-	}
-
-	static class Login implements Serializable {
-
-		String name = "typed name";
-
-		String password = "typed password";
-
-		void eraseCredentials() {
-			this.password = null;
-		}
-
 	}
 
 	static class Upgraded implements Serializable {

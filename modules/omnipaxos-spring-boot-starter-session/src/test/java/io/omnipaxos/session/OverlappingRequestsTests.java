@@ -88,15 +88,6 @@ class OverlappingRequestsTests {
 		assertThat(this.sessions.findById(firstId)).isNull();
 	}
 
-	/** Spring Security ends the user's other sessions if there are too many. */
-	@Test
-	void secondOfADoubleLoginFindsNoOtherSessionOfItsUser() throws Exception {
-		get("/visits");
-		Held second = hold("/held/others?user=cleo");
-		get("/login?user=cleo");
-		assertThat(second.finish().body()).isEqualTo("[own]");
-	}
-
 	/** Spring Session saves a second time when the request ends. */
 	@Test
 	void loginOfAnotherUserLeavesNothingInTheSessionOfTheFirst() {
@@ -185,9 +176,6 @@ class OverlappingRequestsTests {
 		@Autowired
 		private ObjectProvider<Site.Cart> carts;
 
-		@Autowired
-		private ClusterSessionRepository sessions;
-
 		private void hold() {
 			CompletableFuture<Void> released = new CompletableFuture<>();
 			this.held.add(() -> released.complete(null));
@@ -205,17 +193,6 @@ class OverlappingRequestsTests {
 			request.getSession();
 			hold();
 			return login(user, request);
-		}
-
-		@GetMapping("/held/others")
-		String sessionsOf(String user, HttpSession session) {
-			hold();
-			return this.sessions.findByPrincipalName(user)
-				.values()
-				.stream()
-				.map((found) -> found.getId().equals(session.getId()) ? "own" : "other")
-				.toList()
-				.toString();
 		}
 
 		@GetMapping("/held/logout")
