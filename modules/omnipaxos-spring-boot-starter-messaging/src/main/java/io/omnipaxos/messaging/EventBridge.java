@@ -18,8 +18,6 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.Ordered;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /** Publishes each {@link ClusterEvent} at the other instances, too. */
@@ -93,36 +91,9 @@ final class EventBridge implements ApplicationListener<PayloadApplicationEvent<?
 							+ " of the application, or add its package with @AutoConfigurationPackage")
 						.formatted(type.getName()));
 		}
-		afterCommit(
-				new JsonEvent(type.getName(), new String(codec.encode(event.getPayload()), StandardCharsets.UTF_8)));
-	}
-
-	private void afterCommit(JsonEvent event) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-			this.broadcast.send(event);
-			return;
-		}
-		// Unlike afterCommit, this is also called if it is registered during the commit.
-		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-			/**
-			 * After the evictions of caches, so that receivers load new values, and
-			 * before transactional listeners, whose events would overtake this one.
-			 */
-			@Override
-			public int getOrder() {
-				return HIGHEST_PRECEDENCE + 1;
-			}
-
-			@Override
-			public void afterCompletion(int status) {
-				if (status == STATUS_COMMITTED) {
-					EventBridge.this.broadcast.send(event);
-				}
-			}
-
-		});
+		JsonEvent json = new JsonEvent(type.getName(),
+				new String(codec.encode(event.getPayload()), StandardCharsets.UTF_8));
+		WaitingEvents.sendInOrder(() -> this.broadcast.send(json));
 	}
 
 	/** Ignores a type that only another release has, as it has no listener here. */

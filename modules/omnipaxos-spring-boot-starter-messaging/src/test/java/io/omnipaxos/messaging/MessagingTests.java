@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +34,10 @@ import org.springframework.messaging.simp.stomp.StompHeaders;
 import org.springframework.messaging.simp.stomp.StompSession;
 import org.springframework.messaging.simp.stomp.StompSessionHandlerAdapter;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.socket.client.standard.StandardWebSocketClient;
 import org.springframework.web.socket.messaging.WebSocketStompClient;
@@ -122,6 +127,22 @@ class MessagingTests {
 		}
 	}
 
+	/** The sender can't tell a session elsewhere from one that has ended. */
+	@Test
+	void sessionIdBesideAUserNameOnlyCountsAtTheInstanceOfTheSession() {
+		Browser named = browser(1, "eve");
+		String id = this.cluster.bean(1, SimpUserRegistry.class).getUser("eve").getSessions().iterator().next().getId();
+		Browser tab = browser(3, "eve");
+		for (long node = 1; node <= 2; node++) {
+			SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
+			headers.setSessionId(id);
+			headers.setLeaveMutable(true);
+			template(node).convertAndSendToUser("eve", "/queue/own", "from " + node, headers.getMessageHeaders());
+			named.gets("from " + node);
+		}
+		tab.gets("from 2");
+	}
+
 	@Test
 	void interceptorOfTheBrokerChannelRunsOnlyAtTheSender() {
 		List<Browser> all = List.of(browser(1, "ann"), browser(2, "bob"));
@@ -185,6 +206,70 @@ class MessagingTests {
 	}
 
 	@Test
+	void eventOfANewTransactionFollowsEarlierOnesOfItsThread() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			publish("first");
+			within(Propagation.REQUIRES_NEW, (inner) -> publish("second"));
+			publish("third");
+		});
+		awaitHeadlines(2, "first", "second", "third");
+	}
+
+	@Test
+	void eventsOfCallbacksFollowThoseOfTheirTransaction() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public int getOrder() {
+					return HIGHEST_PRECEDENCE;
+				}
+
+				@Override
+				public void afterCommit() {
+					publish("second");
+					within(Propagation.REQUIRES_NEW, (inner) -> publish("third"));
+				}
+
+				@Override
+				public void afterCompletion(int status) {
+					publish("fourth");
+				}
+
+			});
+			publish("first");
+		});
+		awaitHeadlines(2, "first", "second", "third", "fourth");
+	}
+
+	@Test
+	void eventOfANewTransactionIsSentAlthoughTheOuterOneIsRolledBack() {
+		this.transactions.executeWithoutResult((transaction) -> {
+			publish("rolled back");
+			within(Propagation.REQUIRES_NEW, (inner) -> publish("committed"));
+			transaction.setRollbackOnly();
+		});
+		awaitHeadlines(2, "committed");
+	}
+
+	@Test
+	void eventIsNotSentAfterARollbackToAnEarlierSavepoint() {
+		Consumer<TransactionStatus> failing = (nested) -> {
+			publish("rolled back");
+			within(Propagation.NESTED, (inner) -> publish("rolled back with it"));
+			nested.setRollbackOnly();
+		};
+		this.transactions.executeWithoutResult((transaction) -> {
+			within(Propagation.NESTED, failing);
+			publish("first");
+			within(Propagation.NESTED, (nested) -> publish("second"));
+			within(Propagation.NESTED, failing);
+			publish("third");
+		});
+		awaitHeadlines(2, "first", "second", "third");
+	}
+
+	@Test
 	void instanceThatStartsGetsNoOldEvents() {
 		publish("old");
 		awaitHeadlines(3, "old");
@@ -208,6 +293,12 @@ class MessagingTests {
 		this.cluster.bean(2, MessagingMetrics.class).bindTo(meters);
 		assertThat(meters.get("omnipaxos.messaging.dropped").functionCounter().count()).isEqualTo(2);
 		assertThat(output).contains("max-entry-size", "its delivery has failed").doesNotContain("confidential");
+	}
+
+	private void within(Propagation propagation, Consumer<TransactionStatus> steps) {
+		TransactionTemplate inner = new TransactionTemplate(this.transactions.getTransactionManager());
+		inner.setPropagationBehavior(propagation.value());
+		inner.executeWithoutResult(steps);
 	}
 
 	private void publish(String text) {
