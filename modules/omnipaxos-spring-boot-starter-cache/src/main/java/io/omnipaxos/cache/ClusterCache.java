@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
  * A Caffeine cache whose values have stamps. {@link #put} serves both a miss and an
@@ -141,7 +142,7 @@ final class ClusterCache extends CaffeineCache {
 		int slot = Slots.ofKey(getName(), key);
 		CompletableFuture<Object> stored = CompletableFuture.completedFuture(toStoreValue(value));
 		Call current = this.call;
-		if (current == null && STACK.getCallerClass() == AbstractCacheInvoker.class) {
+		if (current == null && STACK.walk((frames) -> frames.anyMatch(ClusterCache::putsAResult))) {
 			warnOfUnknownCall();
 			evict(key);
 		}
@@ -151,6 +152,16 @@ final class ClusterCache extends CaffeineCache {
 		else if (!isHidden(slot)) {
 			values().put(key, new Entry(stored, slot, current.stamp()));
 		}
+	}
+
+	/**
+	 * Spring's interceptor may call through wrappers of the cache, and the one for
+	 * transactions puts later, from a callback.
+	 */
+	private static boolean putsAResult(StackWalker.StackFrame frame) {
+		Class<?> type = frame.getDeclaringClass();
+		return (type == AbstractCacheInvoker.class && frame.getMethodName().equals("doPut"))
+				|| type.getEnclosingClass() == TransactionAwareCacheDecorator.class;
 	}
 
 	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
@@ -165,8 +176,8 @@ final class ClusterCache extends CaffeineCache {
 
 	private void warnOfUnknownCall() {
 		if (!warned.getAndSet(true)) {
-			logger.warn("Cache {} keeps no results of a method whose annotation names a 'cacheManager' or a"
-					+ " 'cacheResolver'. Remove that attribute", getName());
+			logger.warn("Cache {} keeps no results of a method if it is wrapped, or the annotation names a"
+					+ " 'cacheManager' or a 'cacheResolver'. Remove that wrapper or attribute", getName());
 		}
 	}
 

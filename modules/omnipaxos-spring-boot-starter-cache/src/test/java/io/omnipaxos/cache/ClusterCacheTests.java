@@ -219,6 +219,39 @@ class ClusterCacheTests {
 	}
 
 	@Test
+	void overtakenLoadOfAWrappedCacheIsNotServed() {
+		overtakeALoadOfAWrappedCache();
+		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void overtakenLoadThatAWrapperPutsAfterTheCommitIsNotServed() {
+		this.transactions.executeWithoutResult((transaction) -> overtakeALoadOfAWrappedCache());
+		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	private void overtakeALoadOfAWrappedCache() {
+		Runnable eviction = () -> CompletableFuture.runAsync(() -> at(2).evict(this.key), THREADS).join();
+		eviction.run();
+		at(1).getFromWrappedCache(this.key, () -> {
+			eviction.run();
+			return "old";
+		});
+	}
+
+	@Test
+	void putWithinALoadIsKept() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			at(1).getOnce(this.key, () -> {
+				manager(1).getCache("prices").put("beside", "put");
+				return "loaded";
+			});
+			assertThat(cached(1, "beside")).isEqualTo("put");
+		});
+	}
+
+	@Test
 	void memoryOfValuesThatOthersHaveEvictedIsFreed() {
 		at(1).evict(this.key);
 		awaitFreed(2);

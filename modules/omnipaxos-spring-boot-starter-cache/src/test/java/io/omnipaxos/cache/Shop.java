@@ -6,10 +6,14 @@ import java.util.function.Supplier;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -27,6 +31,11 @@ class Shop {
 	@Bean
 	Prices prices() {
 		return new Prices();
+	}
+
+	@Bean
+	CacheResolver wrappedCaches(CacheManager manager) {
+		return new SimpleCacheResolver(new TransactionAwareCacheManagerProxy(manager));
 	}
 
 	/** Returns transactions on a database that holds nothing. */
@@ -59,6 +68,11 @@ class Shop {
 
 		@Cacheable(cacheNames = "prices", key = "#p0", cacheManager = "cacheManager")
 		public <T> T getFromNamedManager(Object key, Supplier<T> database) {
+			return database.get();
+		}
+
+		@Cacheable(cacheNames = "prices", key = "#p0", cacheResolver = "wrappedCaches")
+		public <T> T getFromWrappedCache(Object key, Supplier<T> database) {
 			return database.get();
 		}
 
