@@ -112,25 +112,35 @@ public final class RandomFaults {
 		long node = this.nodes.get(this.random.nextInt(this.nodes.size()));
 		int millis = this.random.nextInt(LONGEST_FAULT_MILLIS);
 		switch (fault % 3) {
-			case 0 -> this.cluster.isolate(node);
+			case 0 -> {
+				this.cluster.isolate(node);
+				pause(millis);
+			}
 			case 1 -> blockStates(node, millis);
-			default -> this.cluster.kill(node);
+			default -> {
+				this.cluster.kill(node);
+				pause(millis);
+			}
 		}
-		pause(millis);
 		this.cluster.heal();
 		if (!this.cluster.running().contains(node)) {
 			this.cluster.restart(node);
 		}
 	}
 
-	/** The node applies no commands, while its clients keep calling. */
+	/**
+	 * The node applies no commands, while its clients keep calling. A busy state begins
+	 * its pause late, and the next fault must not stop it before the end.
+	 */
 	private void blockStates(long node, int millis) {
+		List<CompletableFuture<Boolean>> pauses = new ArrayList<>();
 		for (Replicated<?> state : Replicated.allOn(this.cluster.bean(node, OmniPaxosNode.class))) {
-			state.readLocal((any) -> {
+			pauses.add(state.readLocal((any) -> {
 				pause(millis);
 				return true;
-			}).exceptionally(this.violations::add);
+			}));
 		}
+		pauses.forEach(CompletableFuture::join);
 	}
 
 	private static void pause(long millis) {
