@@ -134,8 +134,8 @@ public final class OtherCluster {
 			checkLater();
 		}
 		else {
-			logger.warn("The other cluster '{}' no longer greets this node, which now takes writes without its data",
-					this.node.clusterName());
+			logger.warn("The other cluster '{}' no longer greets this node, or takes no writes itself. This node now"
+					+ " takes writes without its data", this.node.clusterName());
 		}
 	}
 

@@ -50,7 +50,7 @@ final class Precedence {
 			return false;
 		}
 		// It may yield to the peers of this node, which then only looks new.
-		if (!other.second().isEmpty()) {
+		if (!other.second().isEmpty() && !mayBeTakenForPredecessor(now)) {
 			return true;
 		}
 		Meeting before = meeting(now);
@@ -60,6 +60,11 @@ final class Precedence {
 				|| (this.proven && now - since >= LASTING && isLarger(own, other) && other.serves());
 		this.meeting = new Meeting(address, since, now, yields);
 		return true;
+	}
+
+	/** A cluster still yields for a while to a process that has ended with its data. */
+	private boolean mayBeTakenForPredecessor(long now) {
+		return this.startedEmpty != null && now - this.startedEmpty < SecondCluster.FORGOTTEN;
 	}
 
 	/** A new node soon has entries, too. Earlier releases don't say how old they are. */

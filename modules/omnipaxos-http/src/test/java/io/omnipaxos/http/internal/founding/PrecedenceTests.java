@@ -79,10 +79,16 @@ class PrecedenceTests {
 	void aClusterThatYieldsItselfNeitherStopsANodeNorKeepsItStopped() {
 		Member yielding = other(11L, OLD).yieldingTo("at 2");
 
-		assertThat(yieldsTo(yielding, 0, 0)).isFalse();
-		assertThat(yieldsTo(other(11L, OLD), 0, 0)).isTrue();
-		assertThat(yieldsTo(yielding, 0, FORGOTTEN - 1)).isTrue();
 		assertThat(yieldsTo(yielding, FORGOTTEN, FORGOTTEN)).isFalse();
+		assertThat(yieldsTo(other(11L, OLD), FORGOTTEN, FORGOTTEN)).isTrue();
+		assertThat(yieldsTo(yielding, FORGOTTEN, 2 * FORGOTTEN - 1)).isTrue();
+		assertThat(yieldsTo(yielding, 2 * FORGOTTEN, 2 * FORGOTTEN)).isFalse();
+	}
+
+	@Test
+	void aNodeThatRestartsEmptyDoesNotDisplaceAClusterThatHasYieldedToItsData() {
+		assertThat(yieldsTo(other(1L, OLD).yieldingTo("at 1"), FORGOTTEN - 1, FORGOTTEN - 1)).isTrue();
+		assertThat(yieldsTo(other(1L, OLD), FORGOTTEN, NEW)).isTrue();
 	}
 
 	@Test
