@@ -76,6 +76,9 @@ final class WaitingEvents {
 
 		private boolean rolledBack;
 
+		/** Spring reports no outcome to a method that joins a completed transaction. */
+		private boolean succeeded;
+
 		Event(long number, Runnable send) {
 			this.number = number;
 			this.send = send;
@@ -101,6 +104,13 @@ final class WaitingEvents {
 			}
 		}
 
+		@Override
+		public void afterCommit() {
+			synchronized (WaitingEvents.this) {
+				this.succeeded = true;
+			}
+		}
+
 		/**
 		 * Unlike afterCommit, this is also called if it is registered during the commit.
 		 */
@@ -108,7 +118,7 @@ final class WaitingEvents {
 		public void afterCompletion(int status) {
 			synchronized (WaitingEvents.this) {
 				this.completed = true;
-				this.rolledBack |= status != STATUS_COMMITTED;
+				this.rolledBack |= (status == STATUS_UNKNOWN) ? !this.succeeded : status == STATUS_ROLLED_BACK;
 				sendCompleted();
 			}
 		}

@@ -242,6 +242,27 @@ class MessagingTests {
 		awaitHeadlines(2, "first", "second", "third", "fourth");
 	}
 
+	/** As a transactional listener does that calls a transactional method. */
+	@Test
+	void eventOfAMethodThatJoinsACompletedTransactionIsSentUnlessItFails() {
+		this.transactions.executeWithoutResult((transaction) -> TransactionSynchronizationManager
+			.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void afterCompletion(int status) {
+					within(Propagation.REQUIRED, (joined) -> publish("joined"));
+					within(Propagation.REQUIRED, (joined) -> {
+						publish("rolled back");
+						joined.setRollbackOnly();
+					});
+				}
+
+			}));
+		publish("end");
+		await().until(() -> headlines(2).contains(new Headline("end", 1)));
+		assertThat(headlines(2)).map(Headline::text).containsExactly("joined", "end");
+	}
+
 	@Test
 	void eventOfANewTransactionIsSentAlthoughTheOuterOneIsRolledBack() {
 		this.transactions.executeWithoutResult((transaction) -> {
