@@ -85,6 +85,26 @@ class LoneNodeTests {
 			.hasMessageContaining("The cluster has a majority");
 	}
 
+	/** They may return with other entries, and only stop if they hear of this log. */
+	@Test
+	@Timeout(240)
+	void withFixedIdsTheLostVotersStayPeersLongerThanOtherNodes() {
+		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
+		this.cluster.kill(new NodeId(1));
+		this.cluster.kill(new NodeId(2));
+		await().until(node(VOTER)::canContinueAlone);
+		resultOf(node(VOTER).continueAlone());
+
+		this.cluster.start(AHEAD, this.cluster.config());
+		resultOf(this.cluster.log(AHEAD).append("later"));
+		await().until(() -> node(VOTER).transport().connections().containsKey(AHEAD));
+		this.cluster.kill(AHEAD);
+
+		await().atMost(Duration.ofMinutes(2)).until(() -> !node(VOTER).transport().connections().containsKey(AHEAD));
+		assertThat(node(VOTER).transport().connections()).containsOnlyKeys(new NodeId(1), new NodeId(2));
+	}
+
 	private void loseMajorityWithout(NodeId behind) {
 		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5)))
 			.decorating(losing((log, message) -> message.to().equals(this.deaf)));

@@ -161,6 +161,11 @@ final class ChangeContext {
 		});
 	}
 
+	/** Keeps trying to reach these members after they have lost their votes. */
+	void keep(List<NodeId> nodes) {
+		this.transportPeers.keep(nodes);
+	}
+
 	private static void merge(Map<NodeId, String> better, Map<NodeId, String> addresses) {
 		better.forEach((node, address) -> {
 			if (!address.isEmpty()) {

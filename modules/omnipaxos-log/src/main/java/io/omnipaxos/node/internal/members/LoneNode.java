@@ -54,6 +54,10 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 		List<Replica> missing = replicas.stream().filter(this::mayBeMissing).toList();
 		missing.forEach((replica) -> this.context.known().presume(replica.view().log()));
 		replicas.removeAll(missing);
+		if (!this.automatic) {
+			// Logs only compare if their nodes connect, and no discovery finds these.
+			this.context.keep(voters());
+		}
 		long now = System.currentTimeMillis();
 		for (Replica replica : replicas) {
 			if (hasMajority(replica)) {
@@ -80,6 +84,10 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 		return this.context.replicas().stream().map((replica) -> replica.view().status());
 	}
 
+	private List<NodeId> voters() {
+		return statuses().flatMap((log) -> log.configuration().nodes().stream()).distinct().toList();
+	}
+
 	/** Returns what speaks against it, or {@code null} if nothing does. */
 	@Nullable String objection() {
 		if (this.context.replicas().isEmpty()) {
@@ -89,8 +97,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			return "The logs of this cluster are not in memory, so the other nodes may return with theirs. If these are"
 					+ " lost, stop this node, and run the command 'alone' of the storage tool";
 		}
-		List<NodeId> voters = statuses().flatMap((log) -> log.configuration().nodes().stream()).distinct().toList();
-		List<NodeId> lasting = this.context.storages(voters)
+		List<NodeId> lasting = this.context.storages(voters())
 			.entrySet()
 			.stream()
 			.filter((voter) -> !voter.getValue().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX))

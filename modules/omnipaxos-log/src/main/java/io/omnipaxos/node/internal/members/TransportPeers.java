@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.members;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ public final class TransportPeers {
 	private final List<Replica> replicas;
 
 	private final Map<NodeId, Met> met = new HashMap<>();
+
+	private final Set<NodeId> kept = new HashSet<>();
 
 	/**
 	 * Whether the cluster was found at the start. Then its first nodes count as met, and
@@ -122,6 +125,11 @@ public final class TransportPeers {
 		else if (this.transport.finds(node)) {
 			met(node, "");
 		}
+	}
+
+	/** Keeps trying to reach these peers, however long they are away. */
+	synchronized void keep(Collection<NodeId> nodes) {
+		this.kept.addAll(nodes);
 	}
 
 	/** Updates the transport soon, if there are changes. */
@@ -229,7 +237,7 @@ public final class TransportPeers {
 			if (members.contain(one.getKey()) || (connection != null && connection.connected())) {
 				one.setValue(new Met(one.getValue().address(), now));
 			}
-			else if (now - one.getValue().seenNanos() > PATIENCE.toNanos()) {
+			else if (now - one.getValue().seenNanos() > PATIENCE.toNanos() && !this.kept.contains(one.getKey())) {
 				logger.info("{} no longer follows the logs",
 						this.transport.names().getOrDefault(one.getKey(), one.getKey().toString()));
 				all.remove();
