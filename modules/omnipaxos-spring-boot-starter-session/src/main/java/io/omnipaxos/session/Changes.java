@@ -23,7 +23,7 @@ record Changes(long created, long accessed, @Nullable Long timeout, String princ
 		Map<String, String> expected, List<String> removed) {
 
 	/** The attributes that say who is logged in. */
-	static final List<String> LOGIN = List.of("SPRING_SECURITY_CONTEXT",
+	private static final List<String> LOGIN = List.of("SPRING_SECURITY_CONTEXT",
 			FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
 
 	/** Expects any value. */

@@ -77,10 +77,8 @@ final class ClusterSession implements Session {
 	synchronized @Nullable Changes changes() {
 		Map<String, byte[]> set = changedInPlace();
 		Map<String, String> expected = new TreeMap<>();
-		// Reading an object may fill a field. That must not undo a removal or a login.
-		set.keySet()
-			.forEach((name) -> expected.put(name,
-					Changes.LOGIN.contains(name) ? Changes.digest(this.found.get(name)) : Changes.PRESENT));
+		// Reading an object may fill a field. That must not replace a newer value.
+		set.keySet().forEach((name) -> expected.put(name, Changes.digest(this.found.get(name))));
 		List<String> removed = new ArrayList<>();
 		for (String name : this.assigned) {
 			Object value = this.session.getAttribute(name);
@@ -108,7 +106,10 @@ final class ClusterSession implements Session {
 				Objects.requireNonNullElse(PRINCIPALS.resolveIndexValueFor(this.session), ""), set, expected, removed);
 	}
 
-	/** Such a bean counts as assigned, but can only have changed in place. */
+	/**
+	 * Such a bean counts as assigned, but can only have changed in place. The application
+	 * can't set it, so its change yields only to a removal.
+	 */
 	private boolean isStoredBean(String name) {
 		return this.beans.contains(name) && this.found.containsKey(name) && this.before.containsKey(name);
 	}
@@ -130,10 +131,11 @@ final class ClusterSession implements Session {
 
 	/**
 	 * Returns whether a constructor or {@code readObject} may have generated something.
-	 * With fewer bytes, it has rather dropped the fields of another release.
+	 * With fewer bytes, it has rather dropped the fields of another release. With as
+	 * many, a hash set has another capacity.
 	 */
 	private static boolean addsTo(byte @Nullable [] found, byte[] bytes) {
-		return found == null || (bytes.length >= found.length && !Arrays.equals(bytes, found));
+		return found == null || bytes.length > found.length;
 	}
 
 	synchronized void saved(Changes changes) {

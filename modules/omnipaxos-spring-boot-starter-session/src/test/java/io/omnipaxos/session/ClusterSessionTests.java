@@ -133,6 +133,16 @@ class ClusterSessionTests {
 		assertThat(find().<Site.Cart>getAttribute(name).vouchers).containsExactly("spring");
 	}
 
+	@Test
+	void readerThatFillsAFieldDoesNotUndoAReplacement() {
+		request((session) -> session.setAttribute("address", new Cached("old")));
+		ClusterSession slow = find();
+		assertThat(slow.<Cached>getAttribute("address").label()).isEqualTo("to old");
+		request((session) -> session.setAttribute("address", new Cached("new")));
+		save(slow);
+		assertThat(find().<Cached>getAttribute("address").label()).isEqualTo("to new");
+	}
+
 	private void request(Consumer<ClusterSession> action) {
 		ClusterSession session = find();
 		action.accept(session);
@@ -147,8 +157,27 @@ class ClusterSessionTests {
 
 	private void save(ClusterSession session) {
 		Changes changes = session.changes();
-		this.stored = changes.applyTo(this.stored, this.stored.ids());
-		session.saved(changes);
+		if (changes != null) {
+			this.stored = changes.applyTo(this.stored, this.stored.ids());
+			session.saved(changes);
+		}
+	}
+
+	static class Cached implements Serializable {
+
+		private final String street;
+
+		private String label;
+
+		Cached(String street) {
+			this.street = street;
+		}
+
+		String label() {
+			this.label = (this.label != null) ? this.label : "to " + this.street;
+			return this.label;
+		}
+
 	}
 
 	static class Upgraded implements Serializable {
