@@ -75,8 +75,24 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		return RequestFilter.found().computeIfAbsent(id, this::read).orElse(null);
 	}
 
+	/**
+	 * Ends a session that can't be read here. Otherwise a logout would find nothing to
+	 * end, and leave the user logged in at the instances of another release.
+	 */
 	private Optional<ClusterSession> read(String id) {
-		return this.table.read((sessions) -> Optional.ofNullable(sessions.get(id))).map((stored) -> open(id, stored));
+		StoredSession stored = this.table.read((sessions) -> Optional.ofNullable(sessions.get(id))).orElse(null);
+		if (stored == null || hasExpired(stored)) {
+			return Optional.empty();
+		}
+		ClusterSession session = open(id, stored);
+		if (session == null) {
+			this.table.submit(new Delete(id));
+		}
+		return Optional.ofNullable(session);
+	}
+
+	private static boolean hasExpired(StoredSession stored) {
+		return stored.end() <= System.currentTimeMillis();
 	}
 
 	@Override
@@ -85,7 +101,7 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		if (PRINCIPAL_NAME_INDEX_NAME.equals(index)) {
 			this.table.read((sessions) -> sessions.of(value))
 				.forEach((newest, stored) -> found.computeIfAbsent(idInRequest(stored).orElse(newest),
-						(id) -> open(id, stored)));
+						(id) -> hasExpired(stored) ? null : open(id, stored)));
 		}
 		return found;
 	}
@@ -104,14 +120,10 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 	}
 
 	/**
-	 * Returns {@code null} if the session has expired, or an attribute can't be read:
-	 * that may be the one that restricts the user. It is kept for instances that can read
-	 * it.
+	 * Returns {@code null} if an attribute can't be read: that may be the one that
+	 * restricts the user.
 	 */
 	private @Nullable ClusterSession open(String id, StoredSession stored) {
-		if (stored.end() <= System.currentTimeMillis()) {
-			return null;
-		}
 		MapSession session = new MapSession(id);
 		session.setSessionIdGenerator(this.ids);
 		session.setCreationTime(Instant.ofEpochMilli(stored.created()));

@@ -100,7 +100,7 @@ class OmniPaxosSessionAutoConfigurationTests {
 	}
 
 	@Test
-	void ownConversionServiceReplacesJavaSerializationAndHidesSessionsThatItCannotRead() {
+	void ownConversionServiceReplacesJavaSerializationAndEndsSessionsThatItCannotRead() {
 		GenericConversionService texts = new GenericConversionService();
 		texts.addConverter(Object.class, byte[].class, (value) -> value.toString().getBytes(StandardCharsets.UTF_8));
 		texts.addConverter(byte[].class, Object.class,
@@ -114,6 +114,8 @@ class OmniPaxosSessionAutoConfigurationTests {
 			session.setAttribute("unreadable", "seven");
 			sessions.save(session);
 			assertThat(sessions.findById(session.getId())).isNull();
+			texts.addConverter(byte[].class, Object.class, (bytes) -> "readable");
+			assertThat(sessions.findById(session.getId())).as("in a release that can read it").isNull();
 		});
 	}
 
