@@ -11,6 +11,8 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -47,12 +49,14 @@ import org.springframework.web.context.WebApplicationContext;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link SessionRepository} in a
  * servlet application. A request sees every login, change and logout that was answered
- * before, on any instance.
+ * before, on any instance, with the exceptions in {@code docs/sessions.md}.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(before = SessionAutoConfiguration.class)
 public final class OmniPaxosSessionAutoConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosSessionAutoConfiguration.class);
 
 	@Bean
 	StateType<SessionTable> omniPaxosSessionsStateType() {
@@ -78,6 +82,8 @@ public final class OmniPaxosSessionAutoConfiguration {
 				throw new IllegalStateException("Sessions need authenticated peers, because a peer could forge logins"
 						+ " and run code here. Set 'omnipaxos.transport.secret' on all nodes");
 			}
+			logger.info("All instances share the HTTP sessions. Of concurrent changes to one attribute, only one is"
+					+ " kept, and AsyncContext.complete() saves none. See docs/sessions.md");
 			AllowedClasses allowed = new AllowedClasses(settings.allowedPackages(),
 					AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
 			AttributeCodec codec = (conversions != null) ? new AttributeCodec(conversions)
