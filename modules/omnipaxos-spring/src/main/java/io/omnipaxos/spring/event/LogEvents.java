@@ -72,7 +72,7 @@ final class LogEvents<T> implements LogListener<T>, Source {
 		List<Event<T>> events = eventsOf(entries);
 		long end = endOf(entries.get(entries.size() - 1));
 		if (!events.isEmpty()) {
-			this.projector.take(events, end);
+			this.projector.take(events);
 		}
 		this.next = end;
 	}
@@ -124,7 +124,7 @@ final class LogEvents<T> implements LogListener<T>, Source {
 
 	/** The position of an entry does not distinguish it from one in another history. */
 	@Override
-	public String entryAfter(List<? extends Event<?>> events, long end) {
+	public String entryAfter(List<? extends Event<?>> events) {
 		return this.log.place(events.get(events.size() - 1).index() + 1).entry();
 	}
 

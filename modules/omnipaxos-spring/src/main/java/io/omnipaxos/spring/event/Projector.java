@@ -224,11 +224,8 @@ final class Projector {
 		}
 	}
 
-	/**
-	 * Processes events, except for those that were processed before.
-	 * @param end index of the next event after these
-	 */
-	void take(List<? extends Event<?>> events, long end) {
+	/** Processes events, except for those that were processed before. */
+	void take(List<? extends Event<?>> events) {
 		List<? extends Event<?>> rest = events;
 		while (this.position != null && !rest.isEmpty()) {
 			Position from = this.position;
@@ -238,8 +235,7 @@ final class Projector {
 			}
 			int single = sizeOfFirstCommand(wanted);
 			int size = (wanted.get(0).index() < this.suspectedUntil) ? single : wanted.size();
-			long to = (size < wanted.size()) ? wanted.get(size).index() : end;
-			take(from, wanted.subList(0, size), to, size == single);
+			take(from, wanted.subList(0, size), size == single);
 			rest = wanted.subList(size, wanted.size());
 		}
 	}
@@ -249,9 +245,11 @@ final class Projector {
 		return (int) events.stream().takeWhile((event) -> event.index() == index).count();
 	}
 
-	private void take(Position from, List<? extends Event<?>> events, long end, boolean single) {
-		Position to = from.movedTo(end, this.source.log().place(0).log(), this.source.entryAfter(events, end),
-				this.owner);
+	private void take(Position from, List<? extends Event<?>> events, boolean single) {
+		// Only the last event is compared later. A log that loses the commands after it
+		// may get events in their place.
+		long end = events.get(events.size() - 1).index() + 1;
+		Position to = from.movedTo(end, this.source.log().place(0).log(), this.source.entryAfter(events), this.owner);
 		// Reset until it is known again: a commit may have succeeded although it threw an
 		// exception.
 		this.position = null;

@@ -43,7 +43,7 @@ interface Source {
 	 * Returns what distinguishes the position after some events from others: the entry at
 	 * that position.
 	 */
-	String entryAfter(List<? extends Event<?>> events, long end);
+	String entryAfter(List<? extends Event<?>> events);
 
 	/** Returns whether events are sufficient to fill the tables of a new projection. */
 	boolean isComplete();

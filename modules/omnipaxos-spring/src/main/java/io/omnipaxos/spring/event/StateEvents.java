@@ -38,7 +38,7 @@ final class StateEvents implements EventsListener<Object>, Source {
 
 	@Override
 	public void onEvents(List<Event<Object>> events, long next) {
-		this.projector.take(events, next);
+		this.projector.take(events);
 	}
 
 	@Override
@@ -67,7 +67,7 @@ final class StateEvents implements EventsListener<Object>, Source {
 	}
 
 	@Override
-	public String entryAfter(List<? extends Event<?>> events, long end) {
+	public String entryAfter(List<? extends Event<?>> events) {
 		return events.get(events.size() - 1).key();
 	}
 

@@ -1,5 +1,7 @@
 package io.omnipaxos.spring.event;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -9,9 +11,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.state.Event;
@@ -19,10 +23,13 @@ import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.ProjectingApplication.Orders;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
+import io.omnipaxos.spring.event.Seats.Paid;
 import io.omnipaxos.spring.event.Seats.Rush;
+import io.omnipaxos.storage.file.FileStorageFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ApplicationContextException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,6 +37,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -78,6 +86,26 @@ class PositionTests {
 		ProjectingApplication projecting = start(other, Filling.class);
 		try (projecting) {
 			awaitSeats("B1", "B2", "B3", "B4", "B5");
+		}
+	}
+
+	/** The copy is like a node that continues alone, without the last commands. */
+	@Test
+	void takesEventsThatHaveReplacedLostCommandsWithoutEvents(@TempDir Path lost, @TempDir Path kept)
+			throws IOException {
+		onDisk(lost, (application) -> book(application, "A1"));
+		FileSystemUtils.copyRecursively(lost, kept);
+		onDisk(lost, (application) -> answer(application.seats().submit(new Paid("A1"))));
+		onDisk(lost, (application) -> awaitSeats("A1"), Plain.class);
+		onDisk(kept, (application) -> book(application, "B1", "B2", "B3", "B4"));
+
+		onDisk(kept, (application) -> awaitSeats("A1", "B1", "B2", "B3", "B4"), Plain.class);
+	}
+
+	private void onDisk(Path directory, Consumer<ProjectingApplication> work, Class<?>... projections) {
+		try (StorageFactory disk = new FileStorageFactory(directory, "omnipaxos", new NodeId(1), 1 << 20);
+				ProjectingApplication application = start(disk, projections)) {
+			work.accept(application);
 		}
 	}
 
