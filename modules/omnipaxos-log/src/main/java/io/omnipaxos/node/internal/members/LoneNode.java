@@ -65,6 +65,8 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			}
 			else {
 				replica.command((core) -> core.continueAlone(next, now));
+				// Nodes that are connected already have to learn of the fork, too.
+				this.context.others().forEach((node) -> replica.command((core) -> core.reconnected(node)));
 			}
 		}
 		return CompletableFuture.allOf(
