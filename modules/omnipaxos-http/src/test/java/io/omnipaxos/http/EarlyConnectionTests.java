@@ -34,14 +34,18 @@ class EarlyConnectionTests {
 		LongStream.of(1, 2, 3).forEach(this::start);
 		this.running.values().forEach((instance) -> instance.append("first"));
 		FoundInstance lone = this.running.get(3L);
-		FoundInstance added = start(4);
-		added.append("second");
-		await().atMost(PATIENCE).until(() -> lone.streams().connections().containsKey(added.pid()));
 		lone.closePort();
+		FoundInstance added = start(4);
 		added.append("lost");
+		await().atMost(PATIENCE).until(() -> !added.voters().contains(lone.pid()));
+		await().atMost(PATIENCE)
+			.ignoreExceptions()
+			.until(() -> lone.streams().connections().get(added.pid()).connected());
 
 		await().atMost(PATIENCE).until(lone.node()::canContinueAlone);
 		assertThat(lone.node().continueAlone()).succeedsWithin(PATIENCE);
+		// Otherwise it would connect again, which also tells the other node.
+		lone.openPort();
 
 		await().atMost(PATIENCE)
 			.untilAsserted(
