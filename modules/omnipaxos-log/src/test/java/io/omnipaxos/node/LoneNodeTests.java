@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
+import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.message.NodeMessage.Answer;
 import io.omnipaxos.core.message.NodeMessage.Question;
 import io.omnipaxos.core.model.NodeId;
@@ -60,12 +61,25 @@ class LoneNodeTests {
 	@Test
 	void noSecondNodeContinuesAfterOneThatHadFewerEntries() {
 		loseMajorityWithout(VOTER);
+		await().until(node(AHEAD)::canContinueAlone);
 		await().until(node(VOTER)::canContinueAlone);
 		resultOf(node(VOTER).continueAlone());
 
 		this.deaf = NodeId.NONE;
 
 		awaitRefusal(AHEAD);
+	}
+
+	/** Nothing that it sends arrives, so the lone node has to speak first. */
+	@Test
+	void aConnectedNodeWithMoreEntriesStopsAlthoughItWasNoVoter() {
+		loseMajorityWithout(VOTER);
+		await().until(() -> node(VOTER).transport().connections().containsKey(AHEAD));
+		await().until(node(VOTER)::canContinueAlone);
+
+		resultOf(node(VOTER).continueAlone());
+
+		await().until(() -> node(AHEAD).failure(TEXTS.name()), LogDivergedException.class::isInstance);
 	}
 
 	/** A log also hears no majority for a moment after its voters have changed. */
