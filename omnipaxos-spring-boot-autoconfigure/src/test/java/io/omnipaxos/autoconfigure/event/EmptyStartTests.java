@@ -25,6 +25,9 @@ import io.omnipaxos.autoconfigure.lock.OmniPaxosLockAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.MissingDataException;
@@ -76,13 +79,14 @@ class EmptyStartTests {
 
 	private final JdbcTemplate jdbc = new JdbcTemplate(this.database);
 
-	private final ApplicationContextRunner inTest = new ApplicationContextRunner().withConfiguration(NODE)
+	private final ApplicationContextRunner node = new ApplicationContextRunner().withConfiguration(NODE)
 		.withBean(DataSource.class, () -> this.database)
 		.withBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(this.database))
 		.withBean(JdbcTemplate.class, () -> this.jdbc)
-		.withUserConfiguration(Hotel.class)
 		.withPropertyValues(NAME, "omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1",
 				"omnipaxos.election-timeout=50ms", "management.endpoints.web.exposure.include=omnipaxos");
+
+	private final ApplicationContextRunner inTest = this.node.withUserConfiguration(Hotel.class);
 
 	private final ApplicationContextRunner production = this.inTest
 		.withPropertyValues("omnipaxos.projections.accept-empty-start=false");
@@ -115,6 +119,19 @@ class EmptyStartTests {
 		});
 
 		this.production.run((context) -> assertRefused(context, HealthCode.EMPTY_START));
+	}
+
+	@Test
+	void theProjectionOfALogEmptiesItsTablesOnceAnEmptyStartIsAccepted() {
+		ApplicationContextRunner application = this.node.withUserConfiguration(GuestBook.class)
+			.withPropertyValues("omnipaxos.projections.accept-empty-start=false");
+		application.run((context) -> sign(context, "Ann"));
+
+		application.run((context) -> {
+			assertThat(context.getBean(GuestBook.class).log.append(new Booked("Cem"))).failsWithin(PATIENCE);
+			assertThat(accept(context)).isEqualTo(200);
+			sign(context, "Bob");
+		});
 	}
 
 	@Test
@@ -263,6 +280,12 @@ class EmptyStartTests {
 		await().atMost(PATIENCE).until(() -> guests().equals(List.of(guest)));
 	}
 
+	private void sign(ApplicationContext context, String guest) {
+		assertThat(context.getBean(GuestBook.class).log.append(new Booked(guest))).succeedsWithin(PATIENCE);
+		await().until(() -> guests().contains(guest));
+		assertThat(guests()).containsExactly(guest);
+	}
+
 	/** Runs an application that has neither a test nor a context runner on its stack. */
 	private void nextToTheTest(Consumer<ApplicationContext> use, String... settings) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
@@ -380,6 +403,50 @@ class EmptyStartTests {
 		void startOver(Rooms state) {
 			this.jdbc.update("DELETE FROM booking");
 			state.guests.values().forEach((guest) -> on(new Booked(guest)));
+		}
+
+	}
+
+	@Projection(name = "guest-book")
+	static class GuestBook {
+
+		private final ReplicatedLog<Booked> log;
+
+		private final JdbcTemplate jdbc;
+
+		GuestBook(ReplicatedLog<Booked> log, JdbcTemplate jdbc) {
+			this.log = log;
+			this.jdbc = jdbc;
+		}
+
+		@Bean
+		static EntryType<Booked> bookedEntryType() {
+			return EntryType.of(Booked.class).snapshots(new LastGuest(), Booked.class);
+		}
+
+		@OnEvents
+		void on(Booked booked) {
+			this.jdbc.update("INSERT INTO booking VALUES (?)", booked.guest());
+		}
+
+		@StartOver
+		void startOver(Booked last) {
+			this.jdbc.update("DELETE FROM booking");
+			on(last);
+		}
+
+	}
+
+	private static final class LastGuest implements Snapshotter<Booked, Booked> {
+
+		@Override
+		public Booked create(List<Booked> entries) {
+			return entries.get(entries.size() - 1);
+		}
+
+		@Override
+		public Booked merge(Booked base, Booked delta) {
+			return delta;
 		}
 
 	}

@@ -29,7 +29,8 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 
 	private static final String ACCEPT = "POST {\"acceptEmptyStart\": true} to /actuator/omnipaxos, on this machine or"
 			+ " with the header OmniPaxos-Secret, or delete that row. @StartOver then empties the tables. Without that"
-			+ " method, the projection keeps its rows, and processes all events of this log";
+			+ " method, the projection keeps its rows, and processes all events of this log. If it follows a log"
+			+ " instead of a state, and you delete the row, empty its tables yourself";
 
 	@Override
 	public ReplicatedLog<?> log() {
@@ -85,7 +86,12 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 	@Override
 	public boolean forget() {
 		Position found = this.positions.read(this.source.owner());
-		return judge(found) instanceof Objection && this.positions.delete(found);
+		if (!(judge(found) instanceof Objection)) {
+			return false;
+		}
+		// A log projection without a position would add its entries to the old rows.
+		return this.startsOver ? this.positions.demandStartOver(found, this.source.owner())
+				: this.positions.delete(found);
 	}
 
 	private Finding judge(Position found) {

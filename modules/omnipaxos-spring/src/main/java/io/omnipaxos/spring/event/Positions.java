@@ -130,6 +130,15 @@ final class Positions {
 		return run("The position can't be deleted", () -> execute(() -> this.table.delete(position)));
 	}
 
+	/**
+	 * Replaces a position by one of no log, from which a projection starts over. Returns
+	 * whether it was unchanged.
+	 */
+	boolean demandStartOver(Position position, String owner) {
+		return run("The position can't be written", () -> execute(
+				() -> this.table.write(position, position.movedTo(Position.STARTING_OVER, "", "", owner))));
+	}
+
 	private static <R> R run(String failure, Supplier<R> statement) {
 		try {
 			return statement.get();

@@ -135,7 +135,7 @@ final class Projector {
 		throw new PositionUnavailableException(
 				("The projection %s of %s already has the position with this name, and may use the same tables."
 						+ " Rename this projection, of %s. Or, if it should empty and fill the tables, delete"
-						+ " the row '%s' of omnipaxos_projection")
+						+ " the row '%s' of omnipaxos_projection. If it follows a log, empty the tables yourself")
 					.formatted(this.settings.name(), found.owner(), this.owner, found.key()),
 				null);
 	}
@@ -176,7 +176,7 @@ final class Projector {
 	/** Returns why a projection can't continue at a position, or {@code null}. */
 	private @Nullable String obstacleTo(Position found) {
 		if (found.isStartingOver()) {
-			return "a node stopped while it was filling the tables";
+			return "an empty start was accepted, or a node stopped while it was filling the tables";
 		}
 		if (this.source.isBeyond(found.index())) {
 			return "the log is shorter: it was restored from a backup, or started again with empty storage";

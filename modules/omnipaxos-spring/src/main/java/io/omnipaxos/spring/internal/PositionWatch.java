@@ -16,9 +16,9 @@ public interface PositionWatch {
 	Finding check(Finding before);
 
 	/**
-	 * Deletes the position if it is that of another cluster, so that the projection is
-	 * new.
-	 * @return whether it was deleted
+	 * Gives up the position if it is that of another cluster, so that the projection
+	 * starts over, or is new if it can't.
+	 * @return whether it was given up
 	 */
 	boolean forget();
 
