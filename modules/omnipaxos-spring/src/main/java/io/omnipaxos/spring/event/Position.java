@@ -23,6 +23,15 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 
 	private static final int PARTS = 4;
 
+	/** The number of an event within its command, as part of its key. */
+	private static final String NUMBER = "-[0-9]+(-|$)";
+
+	/**
+	 * A number that no event has, and marks the position of a copy. Earlier releases
+	 * ignore numbers, and would refuse any other mark.
+	 */
+	private static final String OF_COPY = "-100000";
+
 	/** Returns the position of a projection that has not started. */
 	static Position none(String key) {
 		return new Position(key, null, null);
@@ -31,6 +40,11 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 	/** Returns the next position, in the same row. */
 	Position movedTo(long index, String log, String entry, String owner) {
 		return new Position(this.key, index, "%s %s %s %s".formatted(index, known(log), known(entry), owner));
+	}
+
+	/** Returns the position after a copy, which may be long after the last event. */
+	Position movedToCopy(long index, LogPlace place, String owner) {
+		return movedTo(index, place.log(), place.entry().replaceFirst(NUMBER, OF_COPY + "$1"), owner);
 	}
 
 	private static String known(String text) {
@@ -76,10 +90,15 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 		return (present && !parts[number].equals(UNKNOWN)) ? parts[number] : "";
 	}
 
-	/** Returns the index that follows the last entry or event before. */
+	/**
+	 * Returns the index up to which its entry or event must be the last one. For a copy,
+	 * that includes the commands without events: if the log loses them, the tables lack
+	 * the events that take their places.
+	 */
 	long afterEntry() {
 		String digits = entry().replaceFirst("-.*", "");
-		return digits.matches("[0-9]{1,18}") ? Long.parseLong(digits) + 1 : index();
+		boolean ofCopy = entry().startsWith(digits + OF_COPY);
+		return (digits.matches("[0-9]{1,18}") && !ofCopy) ? Long.parseLong(digits) + 1 : index();
 	}
 
 	/**
@@ -110,7 +129,7 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 	 * may expect a different one of them as the last.
 	 */
 	private static String ofCommand(String entry) {
-		return entry.replaceFirst("-[0-9]+(-|$)", "$1");
+		return entry.replaceFirst(NUMBER, "$1");
 	}
 
 }

@@ -3,7 +3,6 @@ package io.omnipaxos.spring.event;
 import java.util.List;
 
 import io.omnipaxos.node.AttemptsExhaustedException;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -210,8 +209,7 @@ final class Projector {
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
-		LogPlace place = this.source.place(copy.next());
-		Position wanted = found.movedTo(copy.next(), place.log(), place.entry(), this.owner);
+		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
 			boolean done = this.positions.startOver(found, wanted, this.source.log(),
 					() -> this.methods.startOver(copy.state()));

@@ -24,6 +24,7 @@ import io.omnipaxos.spring.event.ProjectingApplication.Orders;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
 import io.omnipaxos.spring.event.Seats.Paid;
+import io.omnipaxos.spring.event.Seats.Return;
 import io.omnipaxos.spring.event.Seats.Rush;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import org.awaitility.Awaitility;
@@ -100,6 +101,42 @@ class PositionTests {
 		onDisk(kept, (application) -> book(application, "B1", "B2", "B3", "B4"));
 
 		onDisk(kept, (application) -> awaitSeats("A1", "B1", "B2", "B3", "B4"), Plain.class);
+	}
+
+	@Test
+	void startsOverAgainWhereEventsHaveReplacedLostCommandsOfItsCopy(@TempDir Path lost, @TempDir Path kept)
+			throws IOException {
+		onDisk(lost, (application) -> book(application, "A1"));
+		FileSystemUtils.copyRecursively(lost, kept);
+		onDisk(lost, (application) -> answer(application.seats().submit(new Paid("A1"))));
+		onDisk(lost, (application) -> awaitFills(1), Filling.class);
+		onDisk(kept, (application) -> book(application, "B1", "B2", "B3", "B4"));
+
+		onDisk(kept, (application) -> awaitSeats("A1", "B1", "B2", "B3", "B4"), Filling.class);
+	}
+
+	@Test
+	void continuesAfterItsCopyWhateverEventsOfOthersComeAndGo() {
+		try (ProjectingApplication application = start(this.storage)) {
+			book(application, "A1");
+			answer(application.seats().submit(new Return("none")));
+		}
+		try (ProjectingApplication application = start(this.storage, Filling.class)) {
+			awaitFills(1);
+			answer(application.seats().submit(new Rush(100_000)));
+		}
+		try (ProjectingApplication application = start(this.storage, Filling.class)) {
+			book(application, "A2");
+			awaitSeats("A1", "A2");
+			assertThat(Filling.fills).hasValue(1);
+		}
+	}
+
+	/** Returns once the transaction that has filled the tables is committed. */
+	private void awaitFills(int times) {
+		Awaitility.await()
+			.until(() -> Filling.fills.get() == times
+					&& this.tables.queryForList("SELECT name FROM omnipaxos_projection WHERE next_index < 0").isEmpty());
 	}
 
 	private void onDisk(Path directory, Consumer<ProjectingApplication> work, Class<?>... projections) {
