@@ -30,6 +30,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.health.MissingDataException;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Applied;
@@ -132,6 +133,32 @@ class EmptyStartTests {
 			assertThat(accept(context)).isEqualTo(200);
 			sign(context, "Bob");
 		});
+	}
+
+	@Test
+	void theStatementOfHealthAcceptsAnEmptyStartWithoutAWebServer() {
+		ApplicationContextRunner application = this.node.withUserConfiguration(GuestBook.class)
+			.withPropertyValues("omnipaxos.projections.accept-empty-start=false");
+		application.run((context) -> sign(context, "Ann"));
+
+		application.run((context) -> {
+			ReplicatedLog<Booked> log = context.getBean(GuestBook.class).log;
+			NodeHealth health = context.getBean(ProgressWatch.class).health();
+			HealthReason reason = await().until(() -> health.reason(log),
+					(found) -> found != null && found.code() == HealthCode.EMPTY_START);
+			assertThat(this.jdbc.update(reason.text().replaceFirst(".*run: ", ""))).isOne();
+			await().until(health::isUp);
+			sign(context, "Bob");
+		});
+	}
+
+	@Test
+	void aPositionThatIsToStartOverStillShowsTheEarlierCluster() {
+		book(this.production, "Ann");
+		this.jdbc.update("UPDATE omnipaxos_projection SET next_index = -1");
+
+		this.production.run((context) -> assertRefused(context, HealthCode.EMPTY_START));
+		assertThat(guests()).containsExactly("Ann");
 	}
 
 	@Test

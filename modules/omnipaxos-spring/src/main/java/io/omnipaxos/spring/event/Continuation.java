@@ -9,8 +9,8 @@ import java.util.function.LongFunction;
 import io.omnipaxos.node.internal.backup.RestoredLogs;
 
 /**
- * Tells an operator how a projection that can't start over continues without processing
- * an event twice.
+ * Tells an operator how a projection that waits continues without processing an event
+ * twice.
  *
  * @param source what the projection follows
  * @param identity identity of its log, or an empty text
@@ -84,6 +84,17 @@ record Continuation(Source source, String identity, long length, long restored) 
 	/** Returns the statement with which a projection gets all kept events. */
 	static String asNew(String key) {
 		return "INSERT INTO omnipaxos_projection (name, next_index) VALUES (%s, 0)".formatted(quoted(key));
+	}
+
+	/** Returns the statement that has a projection empty the tables of another log. */
+	static String startingOver(Position found) {
+		return "UPDATE omnipaxos_projection SET next_index = %s%s WHERE name = %s".formatted(Position.STARTING_OVER,
+				(found.history() != null) ? ", history = NULL" : "", quoted(found.key()));
+	}
+
+	/** Returns the statement that has a projection add all kept events to its rows. */
+	static String forgetting(Position found) {
+		return "DELETE FROM omnipaxos_projection WHERE name = " + quoted(found.key());
 	}
 
 	private String advice(Position found, boolean intact, LongFunction<String> statement) {

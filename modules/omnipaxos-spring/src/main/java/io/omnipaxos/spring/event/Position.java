@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Position(String key, @Nullable Long next, @Nullable String history) {
 
-	/** The tables are being filled, or were when a node stopped. */
+	/** The tables are being filled, were when a node stopped, or are to be. */
 	static final long STARTING_OVER = -1;
 
 	private static final String UNKNOWN = "-";
@@ -84,9 +84,10 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 		return part(3);
 	}
 
+	/** A row in which an operator demands a start over still belongs to its log. */
 	private String part(int number) {
 		String[] parts = (this.history != null) ? this.history.split(" ", PARTS) : new String[0];
-		boolean present = parts.length == PARTS && parts[0].equals(String.valueOf(this.next));
+		boolean present = parts.length == PARTS && (parts[0].equals(String.valueOf(this.next)) || isStartingOver());
 		return (present && !parts[number].equals(UNKNOWN)) ? parts[number] : "";
 	}
 

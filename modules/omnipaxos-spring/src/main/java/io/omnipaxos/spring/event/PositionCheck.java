@@ -27,11 +27,6 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 
 	private static final Logger logger = LoggerFactory.getLogger(PositionCheck.class);
 
-	private static final String ACCEPT = "POST {\"acceptEmptyStart\": true} to /actuator/omnipaxos, on this machine or"
-			+ " with the header OmniPaxos-Secret, or delete that row. @StartOver then empties the tables. Without that"
-			+ " method, the projection keeps its rows, and processes all events of this log. If it follows a log"
-			+ " instead of a state, and you delete the row, empty its tables yourself";
-
 	@Override
 	public ReplicatedLog<?> log() {
 		return this.source.log();
@@ -159,7 +154,7 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 				("This cluster has started empty, as its logs are in memory, but an earlier cluster of this name had"
 						+ " data: %s. If its nodes still run, stop these, and correct 'omnipaxos.cluster.discovery'. To"
 						+ " continue without that data, %s")
-					.formatted(describe(found), ACCEPT)));
+					.formatted(describe(found), acceptance(found))));
 	}
 
 	private Objection otherCluster(Position found, String place) {
@@ -168,7 +163,15 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 						+ " on several machines, set 'omnipaxos.cluster.discovery'. If the application has moved, or lacks"
 						+ " its volume, bring its data. If that cluster has ended, and you continue without its"
 						+ " data, %s")
-					.formatted(place.isEmpty() ? "" : " (%s)".formatted(place), describe(found), ACCEPT)));
+					.formatted(place.isEmpty() ? "" : " (%s)".formatted(place), describe(found), acceptance(found))));
+	}
+
+	private String acceptance(Position found) {
+		String result = this.startsOver ? "@StartOver then empties the tables"
+				: "The projection then keeps its rows, and processes all events of this log";
+		return ("POST {\"acceptEmptyStart\": true} to /actuator/omnipaxos, on this machine or with the header"
+				+ " OmniPaxos-Secret. %s. Without a web server, run: %s")
+			.formatted(result, this.startsOver ? Continuation.startingOver(found) : Continuation.forgetting(found));
 	}
 
 	private String describe(Position found) {

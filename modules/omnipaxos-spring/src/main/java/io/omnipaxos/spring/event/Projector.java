@@ -24,6 +24,9 @@ final class Projector {
 
 	private static final String MISSED = "the next events are no longer kept";
 
+	private static final String REPLACED = "it was restored from a backup, continued on one node alone, or started"
+			+ " again with empty storage";
+
 	private final Projection settings;
 
 	private final EventMethods methods;
@@ -133,9 +136,8 @@ final class Projector {
 		}
 		throw new PositionUnavailableException(
 				("The projection %s of %s already has the position with this name, and may use the same tables."
-						+ " Rename this projection, of %s. Or, if it should empty and fill the tables, delete"
-						+ " the row '%s' of omnipaxos_projection. If it follows a log, empty the tables yourself")
-					.formatted(this.settings.name(), found.owner(), this.owner, found.key()),
+						+ " Rename this projection, of %s. Or, if it should empty and fill the tables, run: %s")
+					.formatted(this.settings.name(), found.owner(), this.owner, Continuation.startingOver(found)),
 				null);
 	}
 
@@ -175,14 +177,13 @@ final class Projector {
 	/** Returns why a projection can't continue at a position, or {@code null}. */
 	private @Nullable String obstacleTo(Position found) {
 		if (found.isStartingOver()) {
-			return "an empty start was accepted, or a node stopped while it was filling the tables";
+			return "an operator has told it to start over, or a node stopped while it was filling the tables";
 		}
 		if (this.source.isBeyond(found.index())) {
-			return "the log is shorter: it was restored from a backup, or started again with empty storage";
+			return "the log is shorter: " + REPLACED;
 		}
 		if (found.isRefutedBy(this.source.placeAfterEntry(found))) {
-			return "the log has another entry there: it was restored from a backup, or started again with empty"
-					+ " storage";
+			return "the log has another entry there: " + REPLACED;
 		}
 		return this.source.place(found.index()).complete() ? null : MISSED;
 	}
@@ -198,14 +199,8 @@ final class Projector {
 			return found;
 		}
 		if (copy == null) {
-			String advice = MISSED.equals(obstacle)
-					? "delete its row '%s' in omnipaxos_projection to continue with the events that are left"
-						.formatted(found.key())
-					: Continuation.of(this.source).from(found, false, found.key());
-			throw new PositionUnavailableException(
-					"The projection %s can't continue from index %s: %s. Add a method with @StartOver, or %s"
-						.formatted(this.settings.name(), found.next(), obstacle, advice),
-					null);
+			throw new PositionUnavailableException("The projection %s can't continue from index %s: %s. %s"
+				.formatted(this.settings.name(), found.next(), obstacle, adviceWithoutCopy(found, obstacle)), null);
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
@@ -220,6 +215,20 @@ final class Projector {
 		catch (RuntimeException ex) {
 			throw (isLast(ex, Position.STARTING_OVER) && !this.settings.skip()) ? stopped(ex) : ex;
 		}
+	}
+
+	private String adviceWithoutCopy(Position found, @Nullable String obstacle) {
+		String advice = MISSED.equals(obstacle)
+				? "delete its row '%s' in omnipaxos_projection to continue with the events that are left"
+					.formatted(found.key())
+				: Continuation.of(this.source).from(found, false, found.key());
+		if (!this.methods.canStartOver()) {
+			return "Add a method with @StartOver, or " + advice;
+		}
+		return this.source.isComplete()
+				? "@StartOver needs a snapshotter, which its log lacks. Empty its tables yourself, and run: "
+						+ Continuation.forgetting(found)
+				: "@StartOver needs a snapshot, but its log was trimmed. Instead, " + advice;
 	}
 
 	/** Processes events, except for those that were processed before. */

@@ -13,9 +13,10 @@ import org.springframework.aot.hint.annotation.Reflective;
  * projection is new, so far behind that it has missed events, or has a position that the
  * log lacks, as after a restore. The method must delete the old rows first.
  * <p>
- * Its parameter is a copy of the state, and the next events follow it. For a log, it is
- * the snapshot that has replaced its entries. A projection without a position gets the
- * entries instead if the log still has them all, and this method is not called.
+ * Its parameter is a copy of the state, and the next events follow it. For a log, it is a
+ * snapshot of its entries, so the log needs a snapshotter. A projection without a
+ * position gets the entries instead if the log still has them all, and this method is not
+ * called.
  *
  * @since 0.1.0
  */

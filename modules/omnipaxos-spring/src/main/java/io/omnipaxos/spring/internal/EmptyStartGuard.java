@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Writes wait from the start until each position was compared with its log.
  * <p>
  * The database is the only memory of this: when an operator accepts the empty start, the
- * positions are deleted, and every node finds that at its next check. Thread-safe.
+ * positions are cleared, and every node finds that at its next check. Thread-safe.
  */
 public final class EmptyStartGuard {
 
@@ -97,7 +97,7 @@ public final class EmptyStartGuard {
 	}
 
 	/**
-	 * Deletes the positions of other clusters, so that the projections start over.
+	 * Clears the positions of other clusters, so that the projections start over.
 	 * @return whether there were any
 	 */
 	public boolean acceptEmptyStart() {

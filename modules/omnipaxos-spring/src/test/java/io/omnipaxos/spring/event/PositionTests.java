@@ -136,7 +136,8 @@ class PositionTests {
 	private void awaitFills(int times) {
 		Awaitility.await()
 			.until(() -> Filling.fills.get() == times
-					&& this.tables.queryForList("SELECT name FROM omnipaxos_projection WHERE next_index < 0").isEmpty());
+					&& this.tables.queryForList("SELECT name FROM omnipaxos_projection WHERE next_index < 0")
+						.isEmpty());
 	}
 
 	private void onDisk(Path directory, Consumer<ProjectingApplication> work, Class<?>... projections) {
@@ -245,6 +246,38 @@ class PositionTests {
 		try (ProjectingApplication application = start(new MemoryStorageFactory("other", 0), Items.class)) {
 			answer(application.orders().append(new Order("ink", 5)));
 			awaitSeats("ink");
+		}
+	}
+
+	@Test
+	void startsOverAtTheNextEventIfAnOperatorDemandsIt() {
+		try (ProjectingApplication application = start(this.storage, Items.class)) {
+			answer(application.orders().append(new Order("book", 1)));
+			awaitSeats("book");
+			this.tables.update("UPDATE booking SET event = 'wrong', seat = 'wrong'");
+			this.tables.update("UPDATE omnipaxos_projection SET next_index = -1");
+
+			answer(application.orders().append(new Order("pen", 2)));
+			awaitSeats("book", "pen");
+		}
+	}
+
+	@Test
+	void saysHowToStartOverOnALogThatWasTrimmed() {
+		try (ProjectingApplication application = start(this.storage)) {
+			answer(application.orders().appendAll(List.of(new Order("book", 1), new Order("pen", 2))));
+			// That an entry is decided is stored a moment later.
+			Awaitility.await().ignoreExceptions().untilAsserted(() -> answer(application.orders().trim(1)));
+		}
+		try (ProjectingApplication application = start(this.storage, Items.class)) {
+			awaitSeats("pen");
+			this.tables.update("UPDATE omnipaxos_projection SET next_index = -1");
+
+			answer(application.orders().append(new Order("ink", 5)));
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(application.orders().subscriptions().toString())
+					.contains("its log was trimmed", "UPDATE omnipaxos_projection"));
+			assertThat(seats()).containsExactly("pen");
 		}
 	}
 
