@@ -2,6 +2,7 @@ package io.omnipaxos.core;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import io.omnipaxos.core.internal.appends.Proposals;
 import io.omnipaxos.core.internal.catchup.DecidedSource;
@@ -264,9 +265,11 @@ public final class OmniPaxos {
 	 * @param next next configuration with this node only. Its id has to be higher than
 	 * that of any configuration that was proposed
 	 * @param millis current time. If two nodes continue alone, the earlier one stops
+	 * @param others nodes to tell besides the present voters. A replica does not know all
+	 * nodes that its owner is connected to
 	 * @throws IllegalArgumentException if the id is not higher, or there are other nodes
 	 */
-	public void continueAlone(Membership next, long millis) {
+	public void continueAlone(Membership next, long millis, Set<NodeId> others) {
 		this.callOrder.input();
 		checkFollows(next.configuration());
 		if (!next.configuration().nodes().equals(List.of(this.local.self()))) {
@@ -275,12 +278,14 @@ public final class OmniPaxos {
 		if (!this.local.peers().isEmpty()) {
 			this.epoch.sequencePaxos().resign();
 			this.local.log().decideAll(Fork.of(this.local.self(), this.local.log(), millis), next);
+			List<NodeId> told = others.stream().sorted().toList();
+			this.local.outbox().whenWritten(() -> told.forEach(this.lasting.branch()::warn));
 		}
 	}
 
-	/** Same as {@link #continueAlone(Membership, long)}, for an owner without a clock. */
+	/** Same as {@link #continueAlone(Membership, long, Set)}, without time or others. */
 	public void continueAlone(Membership next) {
-		continueAlone(next, 0);
+		continueAlone(next, 0, Set.of());
 	}
 
 	/**

@@ -126,6 +126,17 @@ class ForkedLogTests {
 	}
 
 	@Test
+	void aNodeThatTheOwnerNamesStopsWithoutHavingSaidAnything() {
+		decideWithoutNode1("x");
+		this.lost = (one) -> one.from().value() == 4;
+
+		core(1).continueAlone(members(3, 1), this.millis, Set.of(new NodeId(4)));
+		run(1, 4);
+
+		assertThat(this.stopped).containsExactly(4L);
+	}
+
+	@Test
 	void aRestartWithTheSameStorageDoesNotHelp() {
 		decideWithoutNode1("x");
 		continueAlone(1, 3);
@@ -217,7 +228,7 @@ class ForkedLogTests {
 
 	@Test
 	void aVoterFollowsANodeWithoutAVoteThatHasContinued() {
-		core(4).continueAlone(members(3, 4), this.millis);
+		core(4).continueAlone(members(3, 4), this.millis, Set.of());
 		append(4, "b");
 
 		run(2, 4);
@@ -235,7 +246,7 @@ class ForkedLogTests {
 		append(1, "c");
 		this.inFlight.clear();
 
-		core(1).continueAlone(members(4, 1), this.millis);
+		core(1).continueAlone(members(4, 1), this.millis, Set.of());
 		run(1, 2);
 
 		assertThat(this.stopped).isEmpty();
@@ -296,7 +307,7 @@ class ForkedLogTests {
 	}
 
 	private void continueAlone(long pid, int configurationId) {
-		core(pid).continueAlone(members(configurationId, pid), this.millis++);
+		core(pid).continueAlone(members(configurationId, pid), this.millis++, Set.of());
 		run(pid);
 	}
 

@@ -64,9 +64,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
-				replica.command((core) -> core.continueAlone(next, now));
-				// Nodes that are connected already have to learn of the fork, too.
-				this.context.others().forEach((node) -> replica.command((core) -> core.reconnected(node)));
+				replica.command((core) -> core.continueAlone(next, now, this.context.others()));
 			}
 		}
 		return CompletableFuture.allOf(
