@@ -63,6 +63,14 @@ final class ChangeContext {
 		return first().view().status().configuration();
 	}
 
+	/** Returns the nodes that vote in any log. */
+	List<NodeId> voters() {
+		return this.replicas.stream()
+			.flatMap((replica) -> replica.view().status().configuration().nodes().stream())
+			.distinct()
+			.toList();
+	}
+
 	/**
 	 * Proposes the next configuration to the log that leads the changes.
 	 * @param metadata metadata to be decided with it

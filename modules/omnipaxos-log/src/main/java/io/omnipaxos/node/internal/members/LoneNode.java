@@ -1,32 +1,19 @@
 package io.omnipaxos.node.internal.members;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
-import io.omnipaxos.core.ReplicaStatus;
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.internal.log.ReplicaView;
-import io.omnipaxos.node.internal.members.NodeReport.LogReport;
-import io.omnipaxos.node.internal.members.Survey.Answer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Continues all logs with this node alone, after the majority of the voters is lost
- * permanently. Only logs in memory are known to be lost with their processes.
+ * permanently.
  *
  * @param self this node
  * @param storageId identity of its storage
@@ -37,30 +24,26 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {
-		String objection = objection();
+		LostMajority loss = new LostMajority(this.self, this.storageId, this.automatic, this.context);
+		String objection = loss.objection();
 		if (objection != null) {
 			return CompletableFuture.failedFuture(new IllegalStateException(objection));
 		}
-		// A change to the next one may be in a log without being decided.
-		int last = statuses().map(ReplicaStatus::configuration)
-			.mapToInt(ClusterConfig::configurationId)
-			.max()
-			.orElse(0);
-		ClusterConfig alone = new ClusterConfig(last + 2, List.of(this.self), null);
+		ClusterConfig alone = nextConfiguration();
 		Map<NodeId, String> addresses = this.context.addresses();
 		addresses.keySet().retainAll(alone.nodes());
 		Membership next = new Membership(alone, Map.of(this.self, this.storageId), addresses, true);
 		List<Replica> replicas = new ArrayList<>(this.context.replicas());
-		List<Replica> missing = replicas.stream().filter(this::mayBeMissing).toList();
+		List<Replica> missing = replicas.stream().filter(loss::mayBeMissing).toList();
 		missing.forEach((replica) -> this.context.known().presume(replica.view().log()));
 		replicas.removeAll(missing);
 		if (!this.automatic) {
 			// Logs only compare if their nodes connect, and no discovery finds these.
-			this.context.keep(voters());
+			this.context.keep(this.context.voters());
 		}
 		long now = System.currentTimeMillis();
 		for (Replica replica : replicas) {
-			if (hasMajority(replica)) {
+			if (loss.hasMajority(replica)) {
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
@@ -72,179 +55,14 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			.thenApply((decided) -> alone);
 	}
 
-	/**
-	 * The lost nodes may have had entries that this one has not learnt of. An operator
-	 * has to accept an empty start separately.
-	 */
-	private boolean mayBeMissing(Replica replica) {
-		return this.automatic && LogReport.isUntouched(replica);
-	}
-
-	private Stream<ReplicaStatus> statuses() {
-		return this.context.replicas().stream().map((replica) -> replica.view().status());
-	}
-
-	private List<NodeId> voters() {
-		return statuses().flatMap((log) -> log.configuration().nodes().stream()).distinct().toList();
-	}
-
-	/** Returns what speaks against it, or {@code null} if nothing does. */
-	@Nullable String objection() {
-		if (this.context.replicas().isEmpty()) {
-			return "This node has no log";
-		}
-		if (!this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
-			return "The logs of this cluster are not in memory, so the other nodes may return with theirs. If these are"
-					+ " lost, stop this node, and run the command 'alone' of the storage tool";
-		}
-		List<NodeId> lasting = this.context.storages(voters())
-			.entrySet()
+	/** Skips an ID: a change to that one may be in a log without being decided. */
+	private ClusterConfig nextConfiguration() {
+		int last = this.context.replicas()
 			.stream()
-			.filter((voter) -> !voter.getValue().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX))
-			.map(Map.Entry::getKey)
-			.toList();
-		if (!lasting.isEmpty()) {
-			return "The logs of %s are not in memory, so it may return with them"
-				.formatted(this.context.names(lasting));
-		}
-		List<Replica> logs = this.context.replicas();
-		if (logs.stream().anyMatch(this::hasMajority) && logs.stream().noneMatch(this::isStranded)) {
-			return "The cluster has a majority, and needs no other one";
-		}
-		if (mayBeMissing(this.context.first())) {
-			return "This node has no entries. Let a node continue that has some. If there is none, restart all"
-					+ " instances, which starts an empty cluster";
-		}
-		List<NodeId> ahead = nodesAhead();
-		return ahead.isEmpty() ? null
-				: "%s has more entries than this node, or has continued without it. Let that one continue"
-					.formatted(this.context.names(ahead).get(0));
-	}
-
-	/**
-	 * Returns the connected nodes that are ahead in a log without a majority, and behind
-	 * in none: two nodes that each lack something must not both wait for the other.
-	 */
-	List<NodeId> nodesAhead() {
-		Map<NodeId, Set<Progress>> others = new TreeMap<>();
-		for (Replica replica : this.context.replicas()) {
-			if (!hasMajority(replica)) {
-				progressOfOthers(replica.view())
-					.forEach((node, progress) -> others.computeIfAbsent(node, (first) -> EnumSet.noneOf(Progress.class))
-						.add(progress));
-			}
-		}
-		others.values().removeIf((logs) -> !logs.contains(Progress.AHEAD) || logs.contains(Progress.BEHIND));
-		return List.copyOf(others.keySet());
-	}
-
-	/**
-	 * A log only knows the nodes of its configuration, which may be outdated. Where nodes
-	 * come and go, all of them report.
-	 */
-	private Map<NodeId, Progress> progressOfOthers(ReplicaView log) {
-		ReplicaStatus own = log.status();
-		Map<NodeId, Progress> others = new HashMap<>();
-		if (this.automatic) {
-			this.context.survey().answers().forEach((node, answer) -> {
-				if (this.context.isConnected(node) && !answer.stops()) {
-					others.put(node, Progress.of(answer.report().logs().get(log.log()), own));
-				}
-			});
-		}
-		BiConsumer<NodeId, Long> heard = (node, decided) -> others.merge(node, Progress.of(decided, own),
-				Progress::furthest);
-		own.learners()
-			.stream()
-			.filter((learner) -> this.context.isConnected(learner.pid()))
-			.forEach((learner) -> heard.accept(learner.pid(), learner.decidedIndex()));
-		own.peers()
-			.stream()
-			.filter(PeerStatus::connected)
-			.forEach((peer) -> heard.accept(peer.pid(), peer.decidedIndex()));
-		return others;
-	}
-
-	/**
-	 * One heartbeat round shows no loss: a log also finds no majority right after its
-	 * voters have changed. Where all nodes report, their reports count, too.
-	 */
-	private boolean hasMajority(Replica replica) {
-		ReplicaStatus log = replica.view().status();
-		if (log.connectivity().leader() || log.connectivity().prepareQuorum()) {
-			return true;
-		}
-		ClusterConfig voters = log.configuration();
-		return this.automatic && !LogReport.isUntouched(replica)
-				&& voters.nodes()
-					.stream()
-					.filter((voter) -> mayVote(voter, replica.view().log(), voters))
-					.count() >= voters.prepareQuorum();
-	}
-
-	/**
-	 * A connected voter counts unless it has said otherwise, or failed to answer.
-	 */
-	private boolean mayVote(NodeId voter, String log, ClusterConfig voters) {
-		if (!isThere(voter)) {
-			return false;
-		}
-		if (this.context.survey().lacksNewsOf(voter)) {
-			return true;
-		}
-		Answer answer = this.context.survey().answers().get(voter);
-		LogReport report = (answer != null) ? answer.report().logs().get(log) : null;
-		if (report == null || !report.runs() || report.waits()) {
-			return false;
-		}
-		// In an earlier configuration, it has not learnt of its vote yet.
-		return report.configurationId() < voters.configurationId()
-				|| (report.configurationId() == voters.configurationId() && !report.learner());
-	}
-
-	private boolean isThere(NodeId node) {
-		return node.equals(this.self) || this.context.isConnected(node);
-	}
-
-	/**
-	 * A log that only some nodes have may lose its majority while the others keep theirs.
-	 */
-	private boolean isStranded(Replica replica) {
-		ReplicaStatus log = replica.view().status();
-		ClusterConfig voters = log.configuration();
-		long connected = voters.nodes().stream().filter(this::isThere).count();
-		return log.indexes().decided() > 0 && !hasMajority(replica) && connected < voters.prepareQuorum()
-				&& !voters.isSameAs(this.context.present());
-	}
-
-	/**
-	 * How far the log of another node is, compared with this node's. Accepted entries
-	 * don't count: a leader that was cut off has many, which others may have replaced.
-	 */
-	private enum Progress {
-
-		BEHIND, LEVEL, AHEAD;
-
-		static Progress of(long decided, ReplicaStatus own) {
-			long lead = decided - own.indexes().decided();
-			return (lead > 0) ? AHEAD : (lead < 0) ? BEHIND : LEVEL;
-		}
-
-		/** A node that votes in a later configuration has continued without this one. */
-		static Progress of(@Nullable LogReport other, ReplicaStatus own) {
-			if (other == null || !other.runs()) {
-				return of(0, own);
-			}
-			boolean continued = other.votes() && !other.untouched()
-					&& other.configurationId() > own.configuration().configurationId();
-			return continued ? AHEAD : of(other.decided(), own);
-		}
-
-		/** One of two sources may be late. */
-		Progress furthest(Progress other) {
-			return (compareTo(other) >= 0) ? this : other;
-		}
-
+			.mapToInt((replica) -> replica.view().status().configuration().configurationId())
+			.max()
+			.orElse(0);
+		return new ClusterConfig(last + 2, List.of(this.self), null);
 	}
 
 }

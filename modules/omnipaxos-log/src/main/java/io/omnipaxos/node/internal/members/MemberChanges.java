@@ -220,21 +220,21 @@ public final class MemberChanges {
 
 	/** Continues without the other voters, which are lost permanently. */
 	public CompletableFuture<ClusterConfig> continueAlone() {
-		return loneNode().start();
+		return new LoneNode(this.self, this.storageId, this.autopilot != null, this.context).start();
 	}
 
 	/** Returns whether nothing speaks against that. */
 	public boolean canContinueAlone() {
-		return loneNode().objection() == null;
+		return lostMajority().objection() == null;
 	}
 
 	/** Returns the nodes that should continue instead of this one. */
 	public List<NodeId> nodesAhead() {
-		return loneNode().nodesAhead();
+		return lostMajority().nodesAhead();
 	}
 
-	private LoneNode loneNode() {
-		return new LoneNode(this.self, this.storageId, this.autopilot != null, this.context);
+	private LostMajority lostMajority() {
+		return new LostMajority(this.self, this.storageId, this.autopilot != null, this.context);
 	}
 
 	/**
