@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -238,6 +239,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 
 		private Transport transport = new NoTransport();
 
+		private LongSupplier peerClock = System::nanoTime;
+
 		private @Nullable StorageFactory storage;
 
 		private @Nullable ScheduledExecutorService scheduler;
@@ -317,6 +320,12 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		/** Sets the scheduler of the ticks. By default, the node has its own thread. */
 		public Builder scheduler(ScheduledExecutorService executor) {
 			this.scheduler = executor;
+			return this;
+		}
+
+		/** Sets the source of nanoseconds by which the absence of a peer is measured. */
+		Builder peerClock(LongSupplier clock) {
+			this.peerClock = clock;
 			return this;
 		}
 
@@ -453,8 +462,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			// A transport that objects even to no address lets no node be added.
 			String fixed = (this.fixedVoters != null) ? this.fixedVoters : this.transport.objectionTo("");
 			return new NodeRuntime(this.clusterName, this.config, logs, factory, this.transport,
-					new TickSource(this.tickInterval, this.scheduler), this.listeners, this.snapshotEvery,
-					this.keepForListeners, rules, fixed);
+					new TickSource(this.tickInterval, this.scheduler), this.peerClock, this.listeners,
+					this.snapshotEvery, this.keepForListeners, rules, fixed);
 		}
 
 	}

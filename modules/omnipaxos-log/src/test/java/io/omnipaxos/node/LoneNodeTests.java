@@ -2,6 +2,7 @@ package io.omnipaxos.node;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.core.LogDivergedException;
@@ -101,8 +102,9 @@ class LoneNodeTests {
 
 	/** They may return with other entries, and only stop if they hear of this log. */
 	@Test
-	@Timeout(240)
 	void withFixedIdsTheLostVotersStayPeersLongerThanOtherNodes() {
+		AtomicLong nanosSkipped = new AtomicLong();
+		this.cluster.building((builder) -> builder.peerClock(() -> System.nanoTime() + nanosSkipped.get()));
 		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
 		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
 		this.cluster.kill(new NodeId(1));
@@ -115,7 +117,9 @@ class LoneNodeTests {
 		await().until(() -> node(VOTER).transport().connections().containsKey(AHEAD));
 		this.cluster.kill(AHEAD);
 
-		await().atMost(Duration.ofMinutes(2)).until(() -> !node(VOTER).transport().connections().containsKey(AHEAD));
+		nanosSkipped.set(Duration.ofMinutes(2).toNanos());
+
+		await().until(() -> !node(VOTER).transport().connections().containsKey(AHEAD));
 		assertThat(node(VOTER).transport().connections()).containsOnlyKeys(new NodeId(1), new NodeId(2));
 	}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
@@ -44,6 +45,8 @@ public final class TransportPeers {
 
 	private final List<Replica> replicas;
 
+	private final LongSupplier clock;
+
 	private final Map<NodeId, Met> met = new HashMap<>();
 
 	private final Set<NodeId> kept = new HashSet<>();
@@ -55,7 +58,7 @@ public final class TransportPeers {
 	private final boolean found;
 
 	/** Events request an update, which also happens from time to time. */
-	private volatile long dueNanos = System.nanoTime();
+	private volatile long dueNanos;
 
 	private volatile Peers peers;
 
@@ -65,18 +68,21 @@ public final class TransportPeers {
 	 * @param replicas its logs
 	 * @param transport the transport to update
 	 * @param addresses addresses of nodes that the transport may not know
+	 * @param clock returns nanoseconds, by which the absence of a node is measured
 	 */
 	public TransportPeers(OmniPaxosConfig config, Collection<Replica> replicas, Transport transport,
-			Map<NodeId, String> addresses) {
+			Map<NodeId, String> addresses, LongSupplier clock) {
 		this.config = config;
 		this.self = config.server().pid();
 		this.replicas = List.copyOf(replicas);
 		this.transport = transport;
+		this.clock = clock;
+		this.dueNanos = clock.getAsLong();
 		this.found = !addresses.isEmpty();
 		this.peers = members();
 		if (!addresses.isEmpty()) {
 			addresses.forEach(this::met);
-			this.peers = withLearners(this.peers, System.nanoTime());
+			this.peers = withLearners(this.peers, this.clock.getAsLong());
 		}
 	}
 
@@ -109,7 +115,7 @@ public final class TransportPeers {
 		synchronized (this) {
 			Met before = this.met.get(node);
 			String reachedAt = (address.isEmpty() && before != null) ? before.address() : address;
-			this.met.put(node, new Met(reachedAt, System.nanoTime()));
+			this.met.put(node, new Met(reachedAt, this.clock.getAsLong()));
 		}
 		changed();
 	}
@@ -134,12 +140,12 @@ public final class TransportPeers {
 
 	/** Updates the transport soon, if there are changes. */
 	public void changed() {
-		this.dueNanos = System.nanoTime();
+		this.dueNanos = this.clock.getAsLong();
 	}
 
 	/** Tells the transport about changes. Called by one thread at a time. */
 	public void tick() {
-		long now = System.nanoTime();
+		long now = this.clock.getAsLong();
 		if (now - this.dueNanos < 0) {
 			return;
 		}

@@ -74,6 +74,8 @@ public final class NodeRuntime implements TransportHandler {
 
 	private final TickSource ticks;
 
+	private final LongSupplier peerClock;
+
 	private final List<NodeListener> listeners;
 
 	private final @Nullable Long snapshotEvery;
@@ -118,6 +120,7 @@ public final class NodeRuntime implements TransportHandler {
 	 * @param storage storage of the logs
 	 * @param transport transport of the node
 	 * @param ticks source of the ticks
+	 * @param peerClock returns nanoseconds, by which the absence of a peer is measured
 	 * @param listeners listeners for events of the logs
 	 * @param snapshotEvery after how many entries a log is folded, or {@code null} for
 	 * never
@@ -126,15 +129,16 @@ public final class NodeRuntime implements TransportHandler {
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
 	 */
 	public NodeRuntime(String clusterName, OmniPaxosConfig config, Collection<DefaultReplicatedLog<?>> logs,
-			StorageFactory storage, Transport transport, TickSource ticks, List<NodeListener> listeners,
-			@Nullable Long snapshotEvery, long keepForListeners, @Nullable VoterRules voters,
-			@Nullable String fixedVoters) {
+			StorageFactory storage, Transport transport, TickSource ticks, LongSupplier peerClock,
+			List<NodeListener> listeners, @Nullable Long snapshotEvery, long keepForListeners,
+			@Nullable VoterRules voters, @Nullable String fixedVoters) {
 		this.clusterName = clusterName;
 		this.config = config;
 		this.logs = logs;
 		this.storage = storage;
 		this.transport = transport;
 		this.ticks = ticks;
+		this.peerClock = peerClock;
 		this.listeners = List.copyOf(listeners);
 		this.snapshotEvery = snapshotEvery;
 		this.keepForListeners = keepForListeners;
@@ -259,7 +263,8 @@ public final class NodeRuntime implements TransportHandler {
 			if (opened.values().stream().anyMatch((replica) -> replica.view().status().begun())) {
 				this.peerStorages.begin();
 			}
-			TransportPeers others = new TransportPeers(this.config, opened.values(), this.transport, addresses);
+			TransportPeers others = new TransportPeers(this.config, opened.values(), this.transport, addresses,
+					this.peerClock);
 			this.transportPeers = others;
 			ClusterConfig reached = others.peers().configuration();
 			this.transport.start(new Transport.LocalNode(this.clusterName, this.config.server().pid(),
