@@ -170,7 +170,7 @@ final class Candidacy {
 		LogHolders holders = new LogHolders(this.context);
 		ClusterConfig present = this.context.present();
 		if (isLast(present, holders.answers()) || (answered && (keepsVote(present, holders.answers())
-				|| (isReplaced(present, holders) && endDroppedLogs(present, holders))))) {
+				|| (isReplaced(present, holders) && endDroppedLogs(present, holders)) || hasFailed(holders)))) {
 			finish(open, holders);
 		}
 	}
@@ -207,6 +207,20 @@ final class Candidacy {
 		boolean surplus = disks.size() > this.rules.voters();
 		int next = surplus ? this.rules.voters() : present.nodes().size();
 		return (!surplus && present.nodes().containsAll(staying)) || 2 * staying.size() <= next;
+	}
+
+	/**
+	 * A node whose logs have all failed has nothing to copy, and never learns that it was
+	 * replaced. It only waits while the others can still move its vote: they would do so
+	 * much later for a node that is just away.
+	 */
+	private boolean hasFailed(LogHolders holders) {
+		List<Replica> begun = this.context.replicas()
+			.stream()
+			.filter((replica) -> replica.view().isStopped() || !LogReport.of(replica).waits())
+			.toList();
+		return !begun.isEmpty() && begun.stream()
+			.allMatch((replica) -> replica.view().isStopped() && !holders.mayReplace(this.self, replica));
 	}
 
 	/**

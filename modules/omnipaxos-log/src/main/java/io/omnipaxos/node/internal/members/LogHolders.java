@@ -238,6 +238,23 @@ final class LogHolders {
 		return own.nodes().size() - lacking < own.prepareQuorum();
 	}
 
+	/**
+	 * Returns whether a node votes in the configuration that a log has here, and a
+	 * majority may still run the log there. A voter that is connected and silent counts.
+	 */
+	boolean mayReplace(NodeId node, Replica replica) {
+		ClusterConfig own = replica.view().status().configuration();
+		long running = own.nodes().stream().filter((voter) -> {
+			Answer answer = this.answers.get(voter);
+			if (answer == null) {
+				return this.context.isConnected(voter);
+			}
+			LogReport report = answer.report().logs().get(replica.view().log());
+			return report != null && report.runs() && report.configurationId() <= own.configurationId();
+		}).count();
+		return own.nodes().contains(node) && running >= own.prepareQuorum();
+	}
+
 	/** Returns whether a node has answered, and has a log. */
 	boolean knows(NodeId node, String log) {
 		Answer answer = this.answers.get(node);
