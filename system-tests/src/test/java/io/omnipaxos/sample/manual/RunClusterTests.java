@@ -1,11 +1,15 @@
 package io.omnipaxos.sample.manual;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +31,44 @@ class RunClusterTests {
 		assertThat(javac.toFile().setExecutable(true)).isTrue();
 		try (Terminal terminal = new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()))) {
 			assertThat(terminal.type("! sh run-cluster")).contains("needs a JDK 17 or later, and found: javac 11.0.30");
+		}
+	}
+
+	/**
+	 * As after {@code kill -9}, the process of node 9 still exists, without its command,
+	 * and its port is open. That closes once the script has found it taken.
+	 */
+	@Test
+	void restartsANodeThatIsStillEnding(@TempDir Path directory) throws IOException {
+		assumeThat(GettingStartedIT.isFree(8089)).as("port of the node").isTrue();
+		assumeThat(Stream.of("/bin/ps", "/usr/bin/ps").map(Path::of)).as("ps").anyMatch(Files::exists);
+		Files.copy(Manual.ROOT.resolve("run-cluster"), directory.resolve("run-cluster"));
+		Files.createDirectories(directory.resolve("sample-kv-app/target/app"));
+		Files.createDirectories(directory.resolve("sample-kv-app/data"));
+		Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
+		Files.writeString(java, "echo started");
+		assertThat(java.toFile().setExecutable(true)).isTrue();
+		try (Terminal terminal = new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()));
+				ServerSocket port = new ServerSocket(8089, 1, InetAddress.getLoopbackAddress())) {
+			new Thread(() -> closeAtFirstConnection(port)).start();
+
+			// To the script, a shell with these words in its command is node 1.
+			String output = terminal.type("""
+					: --node=1 ; echo $$ >sample-kv-app/data/node-1.pid
+					sleep 600 & echo $! >sample-kv-app/data/node-9.pid
+					bash run-cluster restart 9
+					kill $!""");
+
+			assertThat(output).doesNotContain("is taken").contains("node 9 has ended");
+		}
+	}
+
+	private static void closeAtFirstConnection(ServerSocket port) {
+		try (port) {
+			port.accept().close();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
 		}
 	}
 
