@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -190,6 +191,19 @@ class LastVoterTests extends DroppedLogFixture {
 
 		write(6, WISHES);
 		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains("Log wishes starts empty");
+	}
+
+	@Test
+	void aReleaseThatRenamesALogWarnsWhileTheLogCanBeSaved() {
+		EntryType<String> renamed = EntryType.of(String.class).named("gifts");
+		EntryType<String> previous = EntryType.of(String.class).named("presents");
+		start(List.of(previous), 1, 2, 3);
+		write(1, previous);
+
+		start(List.of(renamed), 4);
+
+		await().untilAsserted(() -> assertThat(this.logged.toString(StandardCharsets.UTF_8))
+			.contains("This cluster has the log presents", "@ReplicatedState(name = \"presents\")"));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.omnipaxos.node.internal.members;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,9 @@ final class KnownLogs {
 	private final Map<String, Integer> counts;
 
 	private final Repetitions repetitions = new Repetitions();
+
+	/** Logs of other releases that a warning has named. */
+	private final Set<String> named = new HashSet<>();
 
 	private volatile Map<String, Integer> told;
 
@@ -138,8 +142,30 @@ final class KnownLogs {
 		}
 		this.dropped.forEach((log) -> has(log, !stops));
 		if (!this.counts.equals(this.told)) {
-			store(Map.copyOf(this.counts));
+			Map<String, Integer> changed = Map.copyOf(this.counts);
+			warnOfRenaming(changed);
+			store(changed);
 		}
+	}
+
+	/**
+	 * A release that adds one log and drops another may have renamed a class. An empty
+	 * storage doesn't show that, and the data is only there until the update has ended.
+	 */
+	private void warnOfRenaming(Map<String, Integer> known) {
+		List<String> own = this.replicas.stream().map((replica) -> replica.view().log()).toList();
+		if (own.stream().allMatch((log) -> isOdd(known.getOrDefault(log, 0)))) {
+			return;
+		}
+		known.forEach((log, count) -> {
+			if (isOdd(count) && !own.contains(log) && !this.dropped.contains(log) && !log.startsWith("omnipaxos.")
+					&& this.named.add(log)) {
+				logger.warn("This cluster has the log {}, but no type of the application has this name. If a class was"
+						+ " renamed, stop the update: a log in memory is lost with the last node that has it. Keep the"
+						+ " name with @ReplicatedState(name = \"{}\") or @ReplicatedEntry(name = \"{}\")", log, log,
+						log);
+			}
+		});
 	}
 
 	private void has(String log, boolean keepsData) {
