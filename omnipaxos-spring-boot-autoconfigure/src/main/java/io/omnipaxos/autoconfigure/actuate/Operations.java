@@ -88,7 +88,7 @@ final class Operations {
 							CONFLICT);
 		}
 		catch (RuntimeException ex) {
-			logger.info("The request of {} to accept the empty start was not fulfilled", who, ex);
+			logger.info("{} asked to accept the empty start, which was not done", who, ex);
 			return new WebEndpointResponse<>(new OperationAnswer(null, ex.getMessage()),
 					WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
 		}
