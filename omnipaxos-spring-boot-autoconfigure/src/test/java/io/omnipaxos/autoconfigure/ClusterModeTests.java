@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
 import org.springframework.context.LifecycleProcessor;
@@ -143,6 +146,18 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest(found + disk)).isEqualTo("refuses cluster.name");
 		assertThat(outsideOfTheTest(found + path)).isEqualTo("refuses storage.type");
 		assertThat(outsideOfTheTest(found + disk + " cluster.name=omnipaxos")).isEqualTo("2 omnipaxos " + storage);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void memoryOnANetworkIsAWarningUnlessItWasChosen(CapturedOutput output) {
+		String advice = "To keep it, set 'omnipaxos.cluster.discovery=database'";
+		outsideOfTheTest("cluster.discovery=dns:localhost storage.type=memory");
+		assertThat(output).doesNotContain(advice);
+
+		outsideOfTheTest("cluster.discovery=dns:localhost");
+		assertThat(output.getOut().lines()).anySatisfy(
+				(line) -> assertThat(line).contains("WARN", "in memory only", "is lost when all nodes stop", advice));
 	}
 
 	/** It would write to the developer's log. */

@@ -98,6 +98,27 @@ class FoundingTests {
 			.until(() -> joining.streams().connections().get(away.pid()).detail().endsWith("or check its address"));
 	}
 
+	/** It knows none of the nodes that vote when it returns. */
+	@Test
+	void anInstanceThatWasAwayWhileAllOthersWereReplacedJoinsAgain() {
+		List<FoundInstance> replaced = List.of(start(0, SECRET), start(1, SECRET));
+		FoundInstance away = start(2, SECRET);
+		away.append("kept");
+		replaced.forEach(FoundInstance::first);
+		away.closePort();
+		List<FoundInstance> successors = List.of(start(3, SECRET), start(4, SECRET));
+		successors.forEach(FoundInstance::first);
+		await().atMost(PATIENCE).until(() -> !successors.get(0).voters().contains(away.pid()));
+		for (FoundInstance one : replaced) {
+			assertThat(one.node().handOverVote()).succeedsWithin(PATIENCE);
+			one.kill();
+		}
+
+		away.openPort();
+
+		assertThat(away.first()).isEqualTo(successors.get(0).first());
+	}
+
 	@Test
 	void instancesJoinAClusterWhoseNodesHaveNumbers() {
 		FoundInstance numbered = numbered(0);

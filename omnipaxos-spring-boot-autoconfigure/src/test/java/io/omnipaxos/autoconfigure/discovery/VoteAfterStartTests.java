@@ -92,9 +92,9 @@ class VoteAfterStartTests {
 		await().atMost(PATIENCE).until(() -> voters(node).size() == count);
 	}
 
-	/** A founder has its vote from the beginning. */
+	/** A founder has its vote from the beginning, and an instance that joins does not. */
 	@Test
-	void aVoteIsHandedBackIfABeanFailsToStart() {
+	void aVoteIsHandedBackIfABeanFailsAndTheNextInstanceHasToStartFirst() {
 		CompletableFuture<ConfigurableApplicationContext> failing = start(1,
 				(context) -> context.registerBean(Listener.class));
 		OmniPaxosNode healthy = node(start(0));
@@ -104,17 +104,30 @@ class VoteAfterStartTests {
 		assertThat(healthy.log(WORDS).append("tea")).succeedsWithin(PATIENCE);
 		awaitVoters(healthy, 1);
 		assertThat(voters(healthy)).containsExactly(healthy.config().server().pid());
+
+		CompletableFuture<Void> runner = new CompletableFuture<>();
+		CompletableFuture<ConfigurableApplicationContext> running = new CompletableFuture<>();
+		CompletableFuture<ConfigurableApplicationContext> next = startSlowly(running, runner);
+		assertThat(node(running).log(WORDS).append("coffee")).succeedsWithin(PATIENCE);
+		await().during(Duration.ofSeconds(1)).until(() -> voters(healthy).size() == 1);
+		runner.complete(null);
+		awaitVoters(node(next), 2);
+	}
+
+	/** The runner of the second instance completes one future, and waits for another. */
+	private CompletableFuture<ConfigurableApplicationContext> startSlowly(
+			CompletableFuture<ConfigurableApplicationContext> running, CompletableFuture<Void> runner) {
+		return start(1, (context) -> context.registerBean(ApplicationRunner.class, () -> (arguments) -> {
+			running.complete(context);
+			runner.join();
+		}));
 	}
 
 	@Test
 	void anApplicationVotesOnlyWhileItIsStarted() {
 		CompletableFuture<Void> runner = new CompletableFuture<>();
 		CompletableFuture<ConfigurableApplicationContext> running = new CompletableFuture<>();
-		CompletableFuture<ConfigurableApplicationContext> slow = start(1,
-				(context) -> context.registerBean(ApplicationRunner.class, () -> (arguments) -> {
-					running.complete(context);
-					runner.join();
-				}));
+		CompletableFuture<ConfigurableApplicationContext> slow = startSlowly(running, runner);
 		OmniPaxosNode first = node(start(0));
 		assertThat(node(running).log(WORDS).append("tea")).succeedsWithin(PATIENCE);
 
