@@ -1,9 +1,16 @@
 package io.omnipaxos.autoconfigure.nativeimage;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
+import javax.tools.ToolProvider;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
@@ -13,9 +20,13 @@ import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.FileSystemGeneratedFiles;
+import org.springframework.aot.generate.GeneratedFiles;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -30,10 +41,10 @@ import org.springframework.javapoet.ClassName;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The hints for a native image about the entries of an application. */
+/** What a build ahead of time generates for the entries and states of an application. */
 class NativeEntriesTests {
 
-	private final RuntimeHints hints = hintsOf(Application.class);
+	private final RuntimeHints hints = process(new InMemoryGeneratedFiles()).getRuntimeHints();
 
 	@Test
 	void entriesAreReadAndWrittenInANativeImage() {
@@ -82,6 +93,21 @@ class NativeEntriesTests {
 			.withMemberCategory(MemberCategory.ACCESS_DECLARED_FIELDS)).accepts(this.hints);
 	}
 
+	/** Like the states of the starters, none of this application's types is public. */
+	@Test
+	@Tag("full")
+	void theGeneratedCodeCompiles(@TempDir Path directory) throws IOException {
+		process(new FileSystemGeneratedFiles(directory)).writeGeneratedContent();
+		List<String> arguments = new ArrayList<>(
+				List.of("-proc:none", "-d", directory.toString(), "-cp", System.getProperty("java.class.path")));
+		try (Stream<Path> files = Files.walk(directory)) {
+			files.map(Path::toString).filter((file) -> file.endsWith(".java")).forEach(arguments::add);
+		}
+		ByteArrayOutputStream errors = new ByteArrayOutputStream();
+		int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+		assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+	}
+
 	private void assertThatIsBound(Class<?> type, String component) {
 		assertThat(RuntimeHintsPredicates.reflection()
 			.onType(type)
@@ -89,18 +115,18 @@ class NativeEntriesTests {
 		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(type, component)).accepts(this.hints);
 	}
 
-	private static RuntimeHints hintsOf(Class<?> application) {
-		DefaultGenerationContext generation = generationFor(application);
+	private static DefaultGenerationContext process(GeneratedFiles files) {
+		DefaultGenerationContext generation = generationFor(Application.class, files);
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues.of("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1").applyTo(context);
-			context.register(application, OmniPaxosLogAutoConfiguration.class, OmniPaxosAutoConfiguration.class);
+			context.register(Application.class, OmniPaxosLogAutoConfiguration.class, OmniPaxosAutoConfiguration.class);
 			new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
 		}
-		return generation.getRuntimeHints();
+		return generation;
 	}
 
 	/** The class that generates names differs between Spring 7.0 and 7.1. */
-	private static DefaultGenerationContext generationFor(Class<?> application) {
+	private static DefaultGenerationContext generationFor(Class<?> application, GeneratedFiles files) {
 		Constructor<?> context = Stream.of(DefaultGenerationContext.class.getConstructors())
 			.filter((constructor) -> constructor.getParameterCount() == 2)
 			.findFirst()
@@ -108,7 +134,7 @@ class NativeEntriesTests {
 		try {
 			Object names = context.getParameterTypes()[0].getConstructor(ClassName.class)
 				.newInstance(ClassName.get(application));
-			return (DefaultGenerationContext) context.newInstance(names, new InMemoryGeneratedFiles());
+			return (DefaultGenerationContext) context.newInstance(names, files);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new AssertionError("This version of Spring generates code in another way", ex);
