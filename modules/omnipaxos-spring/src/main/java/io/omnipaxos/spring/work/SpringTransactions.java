@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +43,10 @@ final class SpringTransactions implements WorkTransactions {
 		PlatformTransactionManager manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
 		OmniPaxosNode node = beans.getBeanProvider(OmniPaxosNode.class).getIfUnique();
 		boolean jdbc = ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
+		boolean local = beans.getBeanProvider(LocalCluster.class).getIfAvailable() != null;
 		this.runner = runner;
 		this.tables = (manager != null && jdbc)
-				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default") : null;
+				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default", local) : null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
 	}
 

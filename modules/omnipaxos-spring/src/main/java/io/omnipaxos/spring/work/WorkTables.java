@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.spring.internal.LocalCluster;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,9 @@ final class WorkTables {
 	/** No JSON looks like this. */
 	private static final String NO_RESULT = "-";
 
+	/** Begins the keys of the processes of a {@link LocalCluster}, and no UUID. */
+	private static final String LOCAL = "L";
+
 	private final PlatformTransactionManager manager;
 
 	private final DataSource dataSource;
@@ -74,14 +78,20 @@ final class WorkTables {
 
 	private final String cluster;
 
-	private final String process = UUID.randomUUID().toString();
+	private final String process;
+
+	/**
+	 * Pattern for the processes whose starts this one passes on. A local cluster must not
+	 * take those of a deployed one. Others take all, as a local cluster may have moved.
+	 */
+	private final String relayed;
 
 	private volatile boolean present;
 
 	/** Why the tables can't be used, once that is known. */
 	private volatile @Nullable String missing;
 
-	private WorkTables(PlatformTransactionManager manager, DataSource dataSource, String cluster) {
+	private WorkTables(PlatformTransactionManager manager, DataSource dataSource, String cluster, boolean local) {
 		this.manager = manager;
 		this.dataSource = dataSource;
 		this.jdbc = new JdbcTemplate(dataSource);
@@ -92,17 +102,21 @@ final class WorkTables {
 		this.joining = new TransactionTemplate(manager);
 		this.joining.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
 		this.cluster = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
+		String mark = local ? LOCAL : "";
+		this.process = mark + UUID.randomUUID().toString().substring(mark.length());
+		this.relayed = mark + "%";
 	}
 
 	/**
 	 * Returns the tables of a transaction manager, or {@code null} if it has no data
 	 * source.
+	 * @param local whether this node belongs to a {@link LocalCluster}
 	 */
-	static @Nullable WorkTables of(PlatformTransactionManager manager, String cluster) {
+	static @Nullable WorkTables of(PlatformTransactionManager manager, String cluster, boolean local) {
 		BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
 		return (properties.isReadableProperty("dataSource")
 				&& properties.getPropertyValue("dataSource") instanceof DataSource dataSource)
-						? new WorkTables(manager, dataSource, cluster) : null;
+						? new WorkTables(manager, dataSource, cluster, local) : null;
 	}
 
 	/**
@@ -187,12 +201,13 @@ final class WorkTables {
 	List<StartRow> starts(StartRow after, long before) {
 		return separately(() -> this.pages.query(
 				"SELECT start_key, created_at, process_key, content FROM omnipaxos_work_start"
-						+ " WHERE cluster_name = ? AND (process_key = ? OR (created_at < ?"
+						+ " WHERE cluster_name = ? AND (process_key = ? OR (process_key LIKE ? AND created_at < ?"
 						+ " AND (created_at > ? OR (created_at = ? AND start_key > ?))))"
 						+ " ORDER BY CASE WHEN process_key = ? THEN 0 ELSE 1 END, created_at, start_key",
 				(row, number) -> new StartRow(row.getString(1), row.getLong(2), this.process.equals(row.getString(3)),
 						row.getString(4)),
-				this.cluster, this.process, before, after.createdAt(), after.createdAt(), after.key(), this.process));
+				this.cluster, this.process, this.relayed, before, after.createdAt(), after.createdAt(), after.key(),
+				this.process));
 	}
 
 	void removeStarts(List<String> keys) {

@@ -69,7 +69,7 @@ class JpaTransactionsTests extends SpringTransactionsTests {
 
 	@Test
 	void aStepIsOnlyDoneOnceItsEntitiesAreWritten() throws Exception {
-		WorkTables tables = WorkTables.of(this.manager, "default");
+		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		String key = UUID.randomUUID().toString();
 		assertThatExceptionOfType(DataIntegrityViolationException.class)
 			.isThrownBy(() -> tables.once("order", key, () -> book("taken")));

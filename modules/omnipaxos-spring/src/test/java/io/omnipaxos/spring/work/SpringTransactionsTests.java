@@ -19,6 +19,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.Steps;
@@ -189,7 +190,7 @@ class SpringTransactionsTests {
 		assertThat(get(this.work.result("booked", String.class))).isEqualTo("Zoë 2");
 		assertThat(this.jdbc.queryForList("SELECT name FROM booking", String.class)).containsExactly("attempt 2");
 
-		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default"), this.runner);
+		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default", false), this.runner);
 		relay.removeOldSteps();
 		assertThat(this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0")).isOne();
 		relay.removeOldSteps();
@@ -201,7 +202,7 @@ class SpringTransactionsTests {
 	 */
 	@Test
 	void aStepWhoseTransactionHasCommittedDoesNotRunAgain() throws Exception {
-		WorkTables tables = WorkTables.of(this.manager, "default");
+		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		for (Optional<String> result : List.of(Optional.of(" \"Zoë\""), Optional.<String>empty())) {
 			String key = UUID.randomUUID().toString();
 			assertThat(tables.once("order", key, () -> result.orElse(null))).isEqualTo(result.orElse(null));
@@ -213,7 +214,7 @@ class SpringTransactionsTests {
 	/** MySQL, Oracle and H2 commit before a statement such as CREATE TABLE. */
 	@Test
 	void aStepThatFailsAfterACommitInItsMiddleRunsAgain() throws Exception {
-		WorkTables tables = WorkTables.of(this.manager, "default");
+		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		String key = UUID.randomUUID().toString();
 		assertThatIOException().isThrownBy(() -> tables.once("order", key, () -> {
 			DataSourceUtils.getConnection(this.dataSource).commit();
@@ -225,7 +226,7 @@ class SpringTransactionsTests {
 	/** After a deadlock, MySQL rolls back, and continues with a new transaction. */
 	@Test
 	void aStepThatReturnsAfterARollbackInItsMiddleFails() {
-		WorkTables tables = WorkTables.of(this.manager, "default");
+		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		assertThatIllegalStateException().isThrownBy(() -> tables.once("order", UUID.randomUUID().toString(), () -> {
 			DataSourceUtils.getConnection(this.dataSource).rollback();
 			this.jdbc.update("INSERT INTO booking VALUES ('second half')");
@@ -255,6 +256,27 @@ class SpringTransactionsTests {
 		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start")).hasSize(1);
 	}
 
+	/**
+	 * A developer's machine or a test may have the name and the database of production.
+	 */
+	@Test
+	void aLocalClusterOnlyTakesTheStartsOfLocalOnes() {
+		WorkTables deployed = WorkTables.of(this.manager, "shop", false);
+		WorkTables local = WorkTables.of(this.manager, "shop", true);
+		assertThat(List.of(deployed, local)).allMatch(WorkTables::isUsable);
+		this.transactions.executeWithoutResult((status) -> {
+			deployed.addStart("deployed");
+			local.addStart("local");
+		});
+
+		assertThat(WorkTables.of(this.manager, "shop", true).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE))
+			.extracting(StartRow::content)
+			.containsExactly("local");
+		assertThat(WorkTables.of(this.manager, "shop", false).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE))
+			.extracting(StartRow::content)
+			.containsExactlyInAnyOrder("deployed", "local");
+	}
+
 	@Test
 	void startsOfARemovedMethodDoNotHoldBackLaterOnes() {
 		this.transactions.executeWithoutResult((status) -> {
@@ -267,7 +289,7 @@ class SpringTransactionsTests {
 						UUID.randomUUID().toString(), crashed, start.replace("orders.fulfil", "orders.removed"));
 			}
 		});
-		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default"), this.runner);
+		StartRelay relay = new StartRelay(WorkTables.of(this.manager, "default", false), this.runner);
 		get(relay.request());
 		get(relay.request());
 
