@@ -62,6 +62,11 @@ final class WriterClaim implements AutoCloseable {
 			throw new StorageUnavailableException("Another process writes the log in " + directory, null);
 		}
 		WriterClaim claim = new WriterClaim(directory, storage.get());
+		if (mayHaveWriter(directory)) {
+			logger.warn("This instance writes the log in {} instead of one that does not answer. If that one is"
+					+ " suspended, this file system does not share locks: kill it, as it may damage the log when it"
+					+ " continues", directory);
+		}
 		claim.announce();
 		return claim;
 	}

@@ -31,11 +31,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.MockedStatic;
 import org.mockito.Mockito;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -232,6 +235,19 @@ class DirectoryFormationTests {
 		await().atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(first.node.log(WORDS).readBarrier()).failsWithin(Duration.ofSeconds(1)));
 		assertThat(second.words()).containsExactly("one", "two");
+	}
+
+	/** Its next write may be under way, and would overwrite those of its successor. */
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aWriterThatMayOnlyBeSuspendedIsReplacedWithAWarning(CapturedOutput output) throws IOException {
+		new SharedDirectory(this.path, "shop", Duration.ZERO).claim().close();
+		assertThat(output).doesNotContain(this.path + " instead of");
+
+		Path other = Files.createDirectory(this.path.resolve("other"));
+		Files.writeString(other.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
+		new SharedDirectory(other, "shop", Duration.ZERO).claim().close();
+		assertThat(output).contains(other + " instead of", "may damage the log");
 	}
 
 	@Test
