@@ -47,7 +47,12 @@ final class NodeConfigFactory {
 
 	OmniPaxosConfig create() {
 		Path file = this.properties.configFile();
-		return (file != null) ? fromFile(file) : fromProperties(this.properties.server().pid());
+		OmniPaxosConfig config = (file != null) ? fromFile(file) : fromProperties(this.properties.server().pid());
+		if (this.properties.cluster().discovery() != null) {
+			logger.warn("'{}' is ignored, because this node has a number in '{}'. Remove one of them",
+					ClusterMode.DISCOVERY, (file != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid");
+		}
+		return config;
 	}
 
 	private OmniPaxosConfig fromFile(Path file) {
@@ -93,10 +98,6 @@ final class NodeConfigFactory {
 					"must be set to the pid of this server");
 		}
 		OmniPaxosProperties.Cluster cluster = this.properties.cluster();
-		if (cluster.discovery() != null) {
-			logger.warn("'omnipaxos.cluster.discovery' is ignored, because this node has a number in"
-					+ " 'omnipaxos.server.pid'. Remove one of them");
-		}
 		if (cluster.nodes().size() == 1 && Surroundings.of(this.environment) == Surroundings.CONTAINER) {
 			logger
 				.warn("This node is a separate cluster, as 'omnipaxos.cluster.nodes' lists only {}. If there are several"

@@ -198,6 +198,15 @@ class ClusterModeTests {
 			.hasRootCauseInstanceOf(LogsElsewhereException.class);
 	}
 
+	/** It would share the logs of the default name with every other such application. */
+	@Test
+	void aNameWithoutAsciiLettersDoesNotNameLogsInTheDatabase() {
+		Consumer<GenericApplicationContext> name = TestPropertyValues.of("spring.application.name=магазин")::applyTo;
+		assertThat(outsideOfTheTest("cluster.discovery=database", name)).isEqualTo("refuses cluster.name");
+		assertThat(outsideOfTheTest("cluster.discovery=database cluster.name=omnipaxos", name))
+			.isEqualTo("random omnipaxos LocalLogs");
+	}
+
 	@Test
 	void aConfigOfTheApplicationReplacesTheNodeId() {
 		Consumer<GenericApplicationContext> config = (context) -> context.registerBean(OmniPaxosConfig.class,

@@ -41,6 +41,8 @@ final class DatabaseFormation implements ClusterFormation {
 
 	private final EntryLimit entryLimit;
 
+	private final boolean embedded;
+
 	/**
 	 * Creates a formation.
 	 * @param weakness why commits are not durable, or {@code null} if they are
@@ -50,6 +52,7 @@ final class DatabaseFormation implements ClusterFormation {
 		this.clusterName = clusterName;
 		this.weakness = weakness;
 		this.entryLimit = tables.entryLimit();
+		this.embedded = tables.isEmbedded();
 		this.transport = new SharedTransport(tables::connect, MemoryStorages.create(maxBytes), instanceName());
 	}
 
@@ -97,6 +100,10 @@ final class DatabaseFormation implements ClusterFormation {
 
 	@Override
 	public DataSafety safety(StorageFactory storage) {
+		if (this.embedded) {
+			return new DataSafety("in a database in memory, which other processes don't share",
+					"until this process ends. For a cluster, set 'spring.datasource.url' to a database server", null);
+		}
 		return new DataSafety("in the tables omnipaxos_shared_* of the database",
 				"a crash of all instances, and is as durable as the database: a fail-over to an asynchronous standby"
 						+ " loses the latest writes",

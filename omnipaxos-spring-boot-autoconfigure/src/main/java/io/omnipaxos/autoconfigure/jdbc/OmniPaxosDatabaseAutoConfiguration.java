@@ -68,11 +68,26 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		checkSettings(properties);
 		DataSource dataSource = qualified.getIfAvailable(dataSources::getObject);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();
+		checkName(name, properties, environment);
 		SharedTables tables = new SharedTables(dataSource, name);
 		tables.checkPool(new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()));
 		String weakness = tables.prepare(jdbc, environment.containsProperty("omnipaxos.cluster.name"),
 				properties.storage().givenUp());
 		return new DatabaseFormation(name, tables, weakness, properties.storage().memory().maxBytes());
+	}
+
+	/**
+	 * All applications whose names leave nothing for a cluster would share their logs.
+	 */
+	private static void checkName(String name, OmniPaxosProperties properties, Environment environment) {
+		String application = environment.getProperty("spring.application.name", "");
+		if (!environment.containsProperty("omnipaxos.cluster.name") && !application.isBlank()
+				&& !application.equals(name) && name.equals(properties.cluster().name())) {
+			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
+					("must be set, because the name of the application, '%s', has no ASCII letter or digit. Choose one"
+							+ " that no other application on this database has")
+						.formatted(application));
+		}
 	}
 
 	private static void checkSettings(OmniPaxosProperties properties) {

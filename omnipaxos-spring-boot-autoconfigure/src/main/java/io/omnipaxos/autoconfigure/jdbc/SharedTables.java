@@ -63,8 +63,8 @@ final class SharedTables {
 			if (!properties.getSchema().equals(properties.getDefaultSchemaLocation())) {
 				new OmniPaxosDataSourceScriptDatabaseInitializer(this.dataSource, properties).initializeDatabase();
 			}
-			else if (mode == DatabaseInitializationMode.ALWAYS || (mode == DatabaseInitializationMode.EMBEDDED
-					&& EmbeddedDatabaseConnection.isEmbedded(this.dataSource))) {
+			else if (mode == DatabaseInitializationMode.ALWAYS
+					|| (mode == DatabaseInitializationMode.EMBEDDED && isEmbedded())) {
 				storage.createTables();
 			}
 			List<String> clusters = storage.clusters();
@@ -72,6 +72,11 @@ final class SharedTables {
 			checkName(clusters, named);
 			return weakness;
 		}
+	}
+
+	/** Returns whether the database is in the memory of this process. */
+	boolean isEmbedded() {
+		return EmbeddedDatabaseConnection.isEmbedded(this.dataSource);
 	}
 
 	EntryLimit entryLimit() {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -51,6 +52,13 @@ class SharedTablesTests {
 			tables.register(List.of(new SharedLog("seats", 2, null, null)));
 		}
 		assertThatNoException().isThrownBy(() -> start("books"));
+	}
+
+	/** Such as the one that Spring Boot creates if the URL is missing. */
+	@Test
+	void aDatabaseInMemoryIsNotSaidToSurviveTheInstances() {
+		DatabaseFormation formation = new DatabaseFormation("kv", new SharedTables(this.database, "kv"), null, 1 << 20);
+		assertThat(formation.safety(formation.transport().storage()).survives()).startsWith("until this process ends");
 	}
 
 	private void start(String cluster, String... givenUp) {

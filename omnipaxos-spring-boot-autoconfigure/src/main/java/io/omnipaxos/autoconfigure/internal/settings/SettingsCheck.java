@@ -49,6 +49,12 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 			checkBuiltStorage(beans);
 		}
 		ClusterMode mode = configured.contains(asked) ? asked : configured.get(0);
+		if (asked == ClusterMode.DATABASE && mode == ClusterMode.NETWORK) {
+			logger.warn(
+					"The logs are not in the database, although '{}' is 'database', because the application has a"
+							+ " bean of type Discovery. Remove that bean, or set the property to its name",
+					ClusterMode.DISCOVERY);
+		}
 		List<String> ignored = IgnoredProperties.in(mode, this.environment);
 		if (!ignored.isEmpty()) {
 			logger.warn("These settings are ignored in cluster mode '{}': {}. Remove them, or choose another mode with"
