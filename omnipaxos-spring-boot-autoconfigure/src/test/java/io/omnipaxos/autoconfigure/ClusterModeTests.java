@@ -214,6 +214,8 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest("", config)).isEqualTo("7 omnipaxos Jdbc");
 		assertThat(node("", config)).isEqualTo("7 omnipaxos Jdbc");
 		assertThat(outsideOfTheTest("cluster.discovery=dns:localhost", config)).isEqualTo("7 modes Memory");
+		// It would be the only voter, and confirm writes in memory.
+		assertThat(outsideOfTheTest("cluster.discovery=database", config)).isEqualTo("refuses cluster.discovery");
 	}
 
 	@Test
@@ -263,7 +265,7 @@ class ClusterModeTests {
 			context.refresh();
 			return describe(context.getBean(OmniPaxosNode.class), context.getBean(StorageFactory.class));
 		}
-		catch (BeansException | InvalidConfigurationPropertyValueException ex) {
+		catch (BeansException | IllegalStateException | InvalidConfigurationPropertyValueException ex) {
 			if (NestedExceptionUtils
 				.getMostSpecificCause(ex) instanceof InvalidConfigurationPropertyValueException refusal) {
 				return refusal.getName().replace("omnipaxos.", "refuses ");

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
 
 import io.omnipaxos.core.storage.StorageFactory;
@@ -41,6 +42,7 @@ public enum ClusterMode {
 	/**
 	 * Returns the mode of an application.
 	 * @param beans its bean definitions, before any mode has added its own
+	 * @throws InvalidConfigurationPropertyValueException if they don't fit the mode
 	 */
 	public static ClusterMode of(Environment environment, ListableBeanFactory beans) {
 		ClusterMode mode = of(environment);
@@ -50,7 +52,12 @@ public enum ClusterMode {
 		}
 		boolean ownParts = Stream.of(OmniPaxosConfig.class, StorageFactory.class, Transport.class)
 			.anyMatch((type) -> hasBean(beans, type));
-		// These two modes only work with all of their own parts.
+		// These three modes only work with all of their own parts.
+		if (ownParts && mode == DATABASE) {
+			throw new InvalidConfigurationPropertyValueException(DISCOVERY, discovery(environment),
+					"must not be set together with a bean of type OmniPaxosConfig, StorageFactory or Transport, with"
+							+ " which the logs would not be in the database. Remove one of them");
+		}
 		return (ownParts && (mode == DIRECTORY || mode == TEST)) ? STATIC : mode;
 	}
 
