@@ -19,6 +19,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -275,6 +277,21 @@ class SpringTransactionsTests {
 		assertThat(WorkTables.of(this.manager, "shop", false).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE))
 			.extracting(StartRow::content)
 			.containsExactlyInAnyOrder("deployed", "local");
+	}
+
+	@Test
+	void aBeanSaysThatTheClusterIsLocal() {
+		StaticListableBeanFactory beans = new StaticListableBeanFactory();
+		beans.addBean("manager", this.manager);
+		beans.addBean("formation", new LocalCluster() {
+		});
+		SpringTransactions local = new SpringTransactions(beans, this.runner);
+		this.transactions.executeWithoutResult((status) -> {
+			local.defer("local", CompletableFuture::join);
+			assertThat(this.jdbc.queryForObject("SELECT process_key FROM omnipaxos_work_start", String.class))
+				.startsWith("L");
+			status.setRollbackOnly();
+		});
 	}
 
 	@Test
