@@ -31,8 +31,11 @@ class RegularSnapshotsTests {
 
 	private final AtomicBoolean fails = new AtomicBoolean();
 
+	private final AtomicInteger failures = new AtomicInteger();
+
 	private final EntryType<String> texts = TextSnapshotter.type(() -> {
 		if (this.fails.get()) {
+			this.failures.incrementAndGet();
 			throw new IllegalStateException("The test wants it");
 		}
 	});
@@ -121,6 +124,20 @@ class RegularSnapshotsTests {
 			resultOf(log.appendAll(Collections.nCopies(40, "x".repeat(900))));
 
 			await().untilAsserted(() -> assertThat(log.indexes().compacted()).isPositive());
+		}
+	}
+
+	@Test
+	void oneThatFailsIsTriedAgainAlthoughAFullLogCannotGrow() {
+		this.fails.set(true);
+		try (OmniPaxosNode node = start(100_000, new MemoryStorageFactory("data", 0, 500))) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.append("x".repeat(900)));
+			await().until(() -> this.failures.get() > 0);
+
+			this.fails.set(false);
+
+			resultOf(log.append("more"));
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.omnipaxos.node.internal.log;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -9,6 +10,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicaStoppedException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes a snapshot of a log whenever it has grown by a number of entries, or by fewer if
  * they are large, at this node's {@linkplain SnapshotTurns turn}. After a failure, the
- * next attempt follows when the log has grown by that number again. For one thread.
+ * next attempt follows when the log has grown by that number again, or after a pause if
+ * the memory is full. For one thread.
  */
 public final class RegularSnapshots {
 
@@ -38,6 +41,8 @@ public final class RegularSnapshots {
 
 	private static final long UNLIMITED = Long.MAX_VALUE;
 
+	private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
 	private final String log;
 
 	private final Replica replica;
@@ -56,6 +61,12 @@ public final class RegularSnapshots {
 
 	/** Length of the decided log at the last request. */
 	private long last;
+
+	/** Time of the last request. */
+	private long lastNanos = System.nanoTime();
+
+	/** Time from then until a full log that has not grown is asked again. */
+	private Duration pause = PAUSES.first();
 
 	/**
 	 * The last request. If a snapshot fails, all others that were requested meanwhile
@@ -119,7 +130,10 @@ public final class RegularSnapshots {
 		}
 		measure(indexes.snapshotSize());
 		long decided = indexes.decided();
-		if (this.latest.isDone() && decided > this.last && isDue(decided)) {
+		boolean grown = decided > this.last;
+		if (this.latest.isDone() && (grown ? isDue(decided) : isDueAgain(indexes))) {
+			this.pause = grown ? PAUSES.first() : PAUSES.after(this.pause);
+			this.lastNanos = System.nanoTime();
 			countFrom(decided);
 			this.latest = this.replica.compactions()
 				.snapshot(null, true)
@@ -142,10 +156,22 @@ public final class RegularSnapshots {
 		}
 	}
 
-	/** Other logs, or entries that listeners needed, may have filled the memory. */
 	private boolean isDue(long decided) {
-		return (this.room != UNLIMITED && this.replica.view().status().full())
-				|| (decided - this.last >= interval() / 2 && decided >= due());
+		return isFull() || (decided - this.last >= interval() / 2 && decided >= due());
+	}
+
+	/**
+	 * A full log can't grow, and the last request may have failed, or have left entries
+	 * for a listener.
+	 */
+	private boolean isDueAgain(LogIndexes indexes) {
+		return isFull() && indexes.decided() > indexes.compacted()
+				&& System.nanoTime() - this.lastNanos >= this.pause.toNanos();
+	}
+
+	/** Other logs, or entries that listeners needed, may have filled the memory. */
+	private boolean isFull() {
+		return this.room != UNLIMITED && this.replica.view().status().full();
 	}
 
 	private long due() {
@@ -157,8 +183,8 @@ public final class RegularSnapshots {
 
 	private void tell(@Nullable Throwable failure) {
 		if (failure != null && !(failure instanceof ReplicaStoppedException)) {
-			logger.warn("Log {}: the snapshot has failed. It is tried again after {} more entries", this.log,
-					interval(), failure);
+			logger.warn("Log {}: the snapshot has failed. It is tried again after {} more entries at the latest",
+					this.log, interval(), failure);
 		}
 	}
 
