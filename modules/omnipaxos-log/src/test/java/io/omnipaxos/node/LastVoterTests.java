@@ -87,6 +87,22 @@ class LastVoterTests extends DroppedLogFixture {
 		assertThat(node(SLOW).log(WISHES).readDecidedSuffix(0).orElseThrow().toString()).contains("last");
 	}
 
+	@Test
+	void aVoterThatStopsWhileItsSuccessorOnlyHasAPartOfALogWarns() {
+		rollBackToOneNode();
+		startWithoutAVote(SLOW);
+		assertKept(SLOW);
+		awaitSlowNodeAt(3, 4, 5);
+		this.lost = WISHES.name()::equals;
+		long last = resultOf(node(3).log(WISHES).append("last")).index();
+		await().until(() -> node(3).log(WISHES).indexes().decided() > last);
+		assertWaits(node(3).handOverVote(LONG), 4);
+
+		node(3).stop(Duration.ZERO);
+
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+	}
+
 	/** Node 4 has no majority without node 3. */
 	private void needLastVoterAndJoinWithoutACopy() {
 		rollBackToOneNode();

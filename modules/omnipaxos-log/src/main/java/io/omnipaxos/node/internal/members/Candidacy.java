@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.ReplicaStatus;
@@ -145,12 +146,12 @@ final class Candidacy {
 		return open;
 	}
 
-	/** The node stops before the cluster has answered. */
+	/** The node stops before the cluster has answered, so a copy may be unfinished. */
 	synchronized void end() {
 		this.ended = true;
 		CompletableFuture<Void> open = this.handOver;
 		if (open != null && !open.isDone()) {
-			finish(open, new LogHolders(this.context));
+			finish(open, new LogHolders(this.context)::isCopied);
 		}
 	}
 
@@ -171,7 +172,7 @@ final class Candidacy {
 		ClusterConfig present = this.context.present();
 		if (isLast(present, holders.answers()) || (answered && (keepsVote(present, holders.answers())
 				|| (isReplaced(present, holders) && endDroppedLogs(present, holders)) || hasFailed(holders)))) {
-			finish(open, holders);
+			finish(open, holders::isKept);
 		}
 	}
 
@@ -269,16 +270,16 @@ final class Candidacy {
 	}
 
 	/** Ends the hand-over, and warns of the logs that it has not saved. */
-	private synchronized void finish(CompletableFuture<Void> open, LogHolders holders) {
+	private synchronized void finish(CompletableFuture<Void> open, Predicate<String> saved) {
 		List<String> lost = this.context.replicas()
 			.stream()
 			.filter((replica) -> replica.view().indexes().decided() > 0)
 			.map((replica) -> replica.view().log())
-			.filter((log) -> !holders.isKept(log))
+			.filter(saved.negate())
 			.toList();
 		if (!open.isDone() && !lost.isEmpty() && !hasDisk(this.self)) {
-			logger.warn("The logs {} are in memory, and no node that stays has reported a copy. Unless one out of reach"
-					+ " has them, their entries are lost when this node stops", lost);
+			logger.warn("The logs {} are in memory, and no node that stays has reported a copy of all entries."
+					+ " Unless one out of reach has them, they are lost when this node stops", lost);
 		}
 		open.complete(null);
 	}

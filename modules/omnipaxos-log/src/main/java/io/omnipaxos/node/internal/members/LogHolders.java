@@ -167,6 +167,11 @@ final class LogHolders {
 			.anyMatch((answer) -> hasBegun(answer.report().logs().get(log)) && !answer.stops());
 	}
 
+	/** Returns whether a node that is not stopping has all entries of a log. */
+	boolean isCopied(String log) {
+		return this.answers.values().stream().anyMatch((answer) -> answer.has(log) && !answer.stops());
+	}
+
 	/**
 	 * Returns whether no node that stays takes a log over. A successor may have copied a
 	 * part of it since its last answer, and can only get the rest from the earlier
