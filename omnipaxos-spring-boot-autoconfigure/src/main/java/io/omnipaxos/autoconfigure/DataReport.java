@@ -48,11 +48,19 @@ final class DataReport {
 
 	/** Has to be called after the node has tried to hand over its vote. */
 	void stopping(OmniPaxosNode node) {
-		if (this.safety.remedy() != null && isLast(node) && !this.storage.usedLogs().isEmpty()) {
+		if (this.safety.remedy() == null || this.storage.usedLogs().isEmpty()) {
+			return;
+		}
+		if (isLast(node)) {
 			logger.warn(
 					"This node stops, and no other node takes over. The data of cluster '{}' is in memory only:"
 							+ " if this is the last copy, it is lost now. {}",
 					node.clusterName(), this.safety.remedy());
+		}
+		else if (this.mode == ClusterMode.STATIC) {
+			// Without a hand-over, nodes that stop together each see a majority.
+			logger.warn("This node stops, and loses its copy. The data of cluster '{}' is in memory only: if the other"
+					+ " nodes stop, too, it is lost. {}", node.clusterName(), this.safety.remedy());
 		}
 	}
 

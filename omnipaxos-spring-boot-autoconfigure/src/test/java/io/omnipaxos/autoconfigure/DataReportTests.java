@@ -81,7 +81,7 @@ class DataReportTests {
 
 	@Test
 	@Tag("full")
-	void onlyTheLastOfSeveralNodesWarnsOfTheLastCopy(CapturedOutput output) {
+	void eachNodeWithAFixedIdWarnsAndOnlyTheLastOneOfTheLastCopy(CapturedOutput output) {
 		LocalNetwork network = new LocalNetwork();
 		ApplicationContextRunner node = this.application.withBean(Transport.class, network::transport)
 			.withPropertyValues("omnipaxos.cluster.nodes=1,2", "omnipaxos.election-timeout=1s",
@@ -92,7 +92,7 @@ class DataReportTests {
 				// A node goes by its last round of heartbeats.
 				await().until(() -> second.getBean(OneLog.class).log.status().connectivity().prepareQuorum());
 			});
-			assertThat(output).doesNotContain(LAST_COPY);
+			assertThat(output).doesNotContain(LAST_COPY).containsOnlyOnce("if the other nodes stop, too, it is lost");
 			ReplicatedLog<String> log = first.getBean(OneLog.class).log;
 			await().until(() -> !log.status().connectivity().prepareQuorum() && !log.status().connectivity().leader());
 		});
