@@ -37,7 +37,9 @@ public class StepFailedException extends RuntimeException {
 
 	/**
 	 * Returns whether the step has thrown an exception of a class, or one that was caused
-	 * by such an exception. Subclasses count, too.
+	 * by such an exception. Subclasses count, too. Classes are stored by their full
+	 * names, so this is {@code false} for a class that was moved or renamed since the
+	 * failure.
 	 */
 	public boolean isCausedBy(Class<? extends Throwable> type) {
 		return classes().contains(type.getName());
