@@ -88,13 +88,27 @@ record Continuation(Source source, String identity, long length, long restored) 
 
 	/** Returns the statement that has a projection empty the tables of another log. */
 	static String startingOver(Position found) {
-		return "UPDATE omnipaxos_projection SET next_index = %s%s WHERE name = %s".formatted(Position.STARTING_OVER,
-				(found.history() != null) ? ", history = NULL" : "", quoted(found.key()));
+		return "UPDATE omnipaxos_projection SET next_index = %s%s WHERE %s".formatted(Position.STARTING_OVER,
+				(found.history() != null) ? ", history = NULL" : "", stillInItsLog(found));
 	}
 
 	/** Returns the statement that has a projection add all kept events to its rows. */
 	static String forgetting(Position found) {
-		return "DELETE FROM omnipaxos_projection WHERE name = " + quoted(found.key());
+		return "DELETE FROM omnipaxos_projection WHERE " + stillInItsLog(found);
+	}
+
+	/** Returns the same statement, for a position that may be in this log. */
+	static String forgettingOnce(Position found) {
+		return "DELETE FROM omnipaxos_projection WHERE " + unchanged(found);
+	}
+
+	/**
+	 * Each node logs the statement, and a second run must not find the position of this
+	 * log. The other cluster may move its position until it is stopped.
+	 */
+	private static String stillInItsLog(Position found) {
+		return found.log().isEmpty() ? unchanged(found)
+				: "name = %s AND history LIKE %s".formatted(quoted(found.key()), quoted("% " + found.log() + " %"));
 	}
 
 	private String advice(Position found, boolean intact, LongFunction<String> statement) {
@@ -110,7 +124,8 @@ record Continuation(Source source, String identity, long length, long restored) 
 							+ " started empty or lost entries since the backup");
 		}
 		return ("keep its rows, and skip all events until now: %s. To skip none, use the length that the log had right"
-				+ " after it lost entries: the tool's 'alone' shows it, and it is 0 if the log started empty")
+				+ " after it lost entries: the tool's 'alone' shows it, or the index that the node logged when it"
+				+ " continued alone. It is 0 if the log started empty")
 			.formatted(statement.apply(this.length));
 	}
 

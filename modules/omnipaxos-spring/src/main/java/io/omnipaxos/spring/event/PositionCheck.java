@@ -78,6 +78,18 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 		}
 	}
 
+	/**
+	 * Ends a call that would empty the tables. Even if this projection has no position,
+	 * that of another one may show that the rows are those of another cluster.
+	 * @throws PositionUnavailableException if one does, or that is not known yet
+	 */
+	void refuseIfRowsMustStay() {
+		if (this.startsOver && !this.guard.allowsWrites(log())) {
+			throw new PositionUnavailableException(
+					"The projection %s starts over once this node takes writes".formatted(this.name), null);
+		}
+	}
+
 	@Override
 	public boolean forget() {
 		Position found = this.positions.read(this.source.owner());
@@ -152,8 +164,9 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 	private Objection earlierCluster(Position found) {
 		return new Objection(new HealthReason(HealthCode.EMPTY_START,
 				("This cluster has started empty, as its logs are in memory, but an earlier cluster of this name had"
-						+ " data: %s. If its nodes still run, stop these, and correct 'omnipaxos.cluster.discovery'. To"
-						+ " continue without that data, %s")
+						+ " data: %s. If that cluster still runs, keep it running, as it has the only copy. Stop"
+						+ " the new nodes instead, and correct their 'omnipaxos.cluster.discovery'. If it has ended, and"
+						+ " you continue without its data, %s")
 					.formatted(describe(found), acceptance(found))));
 	}
 
@@ -175,8 +188,8 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 	}
 
 	private String describe(Position found) {
-		return "the row '%s' of omnipaxos_projection is at index %s of another log %s".formatted(found.key(),
-				found.index(), this.source.owner());
+		return "the row '%s' of omnipaxos_projection belongs to another log %s".formatted(found.key(),
+				this.source.owner());
 	}
 
 }

@@ -194,6 +194,9 @@ final class Projector {
 	}
 
 	private Position startOver(Position found, @Nullable String obstacle) {
+		if (this.check != null) {
+			this.check.refuseIfRowsMustStay();
+		}
 		StateCopy<?> copy = this.methods.canStartOver() ? this.source.copy() : null;
 		if (copy == null && obstacle == null) {
 			return found;
@@ -227,7 +230,7 @@ final class Projector {
 		}
 		return this.source.isComplete()
 				? "@StartOver needs a snapshotter, which its log lacks. Empty its tables yourself, and run: "
-						+ Continuation.forgetting(found)
+						+ Continuation.forgettingOnce(found)
 				: "@StartOver needs a snapshot, but its log was trimmed. Instead, " + advice;
 	}
 

@@ -2,10 +2,12 @@ package io.omnipaxos.spring.internal;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -96,6 +98,12 @@ public final class EmptyStartGuard {
 		}
 	}
 
+	/** Returns whether a log takes writes, after another look at doubtful positions. */
+	public boolean allowsWrites(ReplicatedLog<?> log) {
+		Checks running = this.checks;
+		return (running != null) ? running.allowsWrites(log) : !this.origin.isChecked();
+	}
+
 	/**
 	 * Clears the positions of other clusters, so that the projections start over.
 	 * @return whether there were any
@@ -148,8 +156,10 @@ public final class EmptyStartGuard {
 
 		private final Semaphore wanted = new Semaphore(0);
 
-		/** Why writes are refused, without numbers. */
-		private @Nullable String refusal;
+		/** Names of the logs whose writes wait. */
+		private final Set<String> held = new HashSet<>();
+
+		private @Nullable HealthReason refusal;
 
 		Checks(List<? extends PositionWatch> positions) {
 			this.positions = List.copyOf(positions);
@@ -170,6 +180,11 @@ public final class EmptyStartGuard {
 					LockSupport.parkNanos(WHILE_REFUSING.toNanos());
 				}
 			}
+		}
+
+		synchronized boolean allowsWrites(ReplicatedLog<?> log) {
+			check(false);
+			return equals(EmptyStartGuard.this.checks) && this.refusal == null && !this.held.contains(log.name());
 		}
 
 		/** Returns the time until the next check. */
@@ -206,12 +221,14 @@ public final class EmptyStartGuard {
 				.toList();
 			Collection<ReplicatedLog<?>> logs = EmptyStartGuard.this.node.logs();
 			boolean mayBeNew = logs.stream().anyMatch((log) -> unknown.contains(log.name()) && !waitsForUpgrade(log));
+			this.held.clear();
 			for (ReplicatedLog<?> log : logs) {
 				if (reason != null) {
 					Writes.refuse(log, reason);
 				}
 				else if (mayBeNew || unknown.contains(log.name())) {
 					Writes.hold(log);
+					this.held.add(log.name());
 				}
 				else {
 					Writes.allow(log);
@@ -229,12 +246,10 @@ public final class EmptyStartGuard {
 		}
 
 		private void report(@Nullable HealthReason reason) {
-			// The index in the text changes while the other cluster runs.
-			String text = (reason != null) ? reason.text().replaceAll("\\d+", "") : null;
-			if (Objects.equals(text, this.refusal)) {
+			if (Objects.equals(reason, this.refusal)) {
 				return;
 			}
-			this.refusal = text;
+			this.refusal = reason;
 			if (reason != null) {
 				logger.error("This node takes no writes. {}", reason.text());
 			}

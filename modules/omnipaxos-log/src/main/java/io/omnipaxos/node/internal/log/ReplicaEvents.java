@@ -105,9 +105,9 @@ public final class ReplicaEvents {
 			tellListeners((listener) -> listener.configurationStopped(this.log, stopped));
 		}
 		else if (notice instanceof Notice.MembersChanged change) {
-			logger.info("Log {}: continues in {}, where this node {}", this.log,
-					change.membership().configuration().describe(this::name),
-					change.member() ? "votes" : "has no vote");
+			logger.info("Log {}: continues in {}, where this node {}, from index {}", this.log,
+					change.membership().configuration().describe(this::name), change.member() ? "votes" : "has no vote",
+					change.index());
 			this.forgetfulTrim.members(change.membership().configuration().nodes().size());
 			tellListeners((listener) -> listener.membersChanged(this.log, change));
 		}
