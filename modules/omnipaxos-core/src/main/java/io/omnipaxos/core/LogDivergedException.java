@@ -9,6 +9,10 @@ public final class LogDivergedException extends IllegalStateException {
 
 	private static final long serialVersionUID = 1L;
 
+	private static final String ADVICE = "Restart this node, with an empty storage if it has a disk: it then fetches the"
+			+ " continued log. With fixed node IDs, add it again if it should vote. See docs/members.md, 'When the"
+			+ " majority is lost'";
+
 	/**
 	 * Creates the exception.
 	 * @param from first index at which the two logs may differ
@@ -16,10 +20,17 @@ public final class LogDivergedException extends IllegalStateException {
 	 */
 	public LogDivergedException(long from, long decided) {
 		super(("Another node has continued this log alone. This node had decided %s entries, and those from index %s on"
-				+ " may be lost or different there, so it has stopped the log. Restart this node, with an empty storage"
-				+ " if it has a disk: it then fetches the continued log. With fixed node IDs, add it again if it should"
-				+ " vote. See docs/members.md, 'When the majority is lost'")
-			.formatted(decided, from));
+				+ " may be lost or different there, so it has stopped the log. %s")
+			.formatted(decided, from, ADVICE));
+	}
+
+	/**
+	 * Creates the exception for the other logs of the same node.
+	 * @param diverged name of the log that has diverged
+	 */
+	public LogDivergedException(String diverged) {
+		super("Another node has continued log %s alone, without entries of this node, so this node has stopped all logs. %s"
+			.formatted(diverged, ADVICE));
 	}
 
 }

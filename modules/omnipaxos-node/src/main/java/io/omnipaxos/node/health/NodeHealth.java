@@ -236,7 +236,8 @@ public final class NodeHealth {
 					"If the log was created in a later configuration than the first, set 'omnipaxos.cluster.begun-in.%s' to its number"
 						.formatted(log.name()));
 		}
-		if (reason.code() == HealthCode.NO_QUORUM && this.node.isInMemory() && log.indexes().decided() > 0) {
+		if (reason.code() == HealthCode.NO_QUORUM && this.node.isInMemory()
+				&& this.node.logs().stream().anyMatch((any) -> any.indexes().decided() > 0)) {
 			return withWayOut(log,
 					reason.and("Don't restart this node: its logs are in memory, and may be the last copy"));
 		}

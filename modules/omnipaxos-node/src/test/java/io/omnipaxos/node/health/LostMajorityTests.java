@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -38,6 +39,8 @@ class LostMajorityTests {
 
 	private static final EntryType<String> WORDS = EntryType.of(String.class).named("words");
 
+	private static final EntryType<String> UNUSED = EntryType.of(String.class).named("unused");
+
 	private static final ClusterConfig FOUNDERS = ClusterConfig.of(1, 1, 2, 3);
 
 	private static final long BEHIND = 3;
@@ -58,6 +61,7 @@ class LostMajorityTests {
 	void loseTheMajorityWhileAVoterIsCutOff() {
 		LongStream.of(1, 2, BEHIND, AHEAD).forEach(this::start);
 		this.nodes.keySet().forEach((pid) -> append(pid, "first"));
+		await().until(() -> !node(BEHIND).log(UNUSED).status().acceptedRound().equals(Ballot.NONE));
 		this.network.isolate(new NodeId(BEHIND));
 		append(AHEAD, "last");
 		LongStream.of(1, 2).forEach(this::stop);
@@ -75,6 +79,12 @@ class LostMajorityTests {
 		assertThat(awaitAdvice(BEHIND, HealthCode.NO_QUORUM, "node 4")).contains("Don't restart this node")
 			.doesNotContain("POST");
 		assertThat(awaitAdvice(AHEAD, HealthCode.NO_QUORUM, "{\"alone\": true}")).contains("Don't restart this node");
+	}
+
+	/** It may be the only log that still lacks a majority. */
+	@Test
+	void anEmptyLogHasTheSameAdvice() {
+		awaitAdvice(BEHIND, UNUSED, HealthCode.NO_QUORUM, "{\"alone\": true}");
 	}
 
 	@Test
@@ -118,10 +128,14 @@ class LostMajorityTests {
 	}
 
 	private String awaitAdvice(long pid, HealthCode code, String part) {
+		return awaitAdvice(pid, WORDS, code, part);
+	}
+
+	private String awaitAdvice(long pid, EntryType<String> log, HealthCode code, String part) {
 		NodeHealth health = new NodeHealth(node(pid));
 		return await().atMost(PATIENCE).until(() -> {
 			health.check();
-			HealthReason reason = health.reason(node(pid).log(WORDS));
+			HealthReason reason = health.reason(node(pid).log(log));
 			return (reason != null && reason.code() == code) ? reason.text() : "";
 		}, (text) -> text.contains(part));
 	}
@@ -132,7 +146,8 @@ class LostMajorityTests {
 			.storage(new MemoryStorageFactory("data-" + this.starts++, 0))
 			.transport(this.network.transport())
 			.tickInterval(Duration.ofMillis(5))
-			.log(WORDS);
+			.log(WORDS)
+			.log(UNUSED);
 		Map<NodeId, String> others = new HashMap<>();
 		this.nodes.keySet().forEach((other) -> others.put(new NodeId(other), ""));
 		if (this.automatic) {

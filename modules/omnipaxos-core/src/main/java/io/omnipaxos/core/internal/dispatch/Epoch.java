@@ -15,6 +15,7 @@ import io.omnipaxos.core.internal.compaction.Compactor;
 import io.omnipaxos.core.internal.delivery.Delivery;
 import io.omnipaxos.core.internal.election.BallotLeaderElection;
 import io.omnipaxos.core.internal.election.Heartbeats;
+import io.omnipaxos.core.internal.log.Fork;
 import io.omnipaxos.core.internal.log.ReplicaLog;
 import io.omnipaxos.core.internal.reads.ReadBarriers;
 import io.omnipaxos.core.internal.replica.LocalReplica;
@@ -208,9 +209,14 @@ public final class Epoch {
 		}
 	}
 
-	/** The forks of another log say nothing about this one. */
+	/**
+	 * The forks of another log say nothing about this one. But a log that was empty at
+	 * its fork has a new identity, so a learner believes that of its voters.
+	 */
 	private void onForks(Envelope envelope, SessionTable forks, Runnable handling) {
-		if (Lineage.differ(envelope.log(), this.local.log().identity())) {
+		boolean renamed = this.local.isLearner() && this.peers.contains(envelope.from())
+				&& Fork.in(forks).stream().anyMatch((fork) -> fork.common() == 0);
+		if (!renamed && Lineage.differ(envelope.log(), this.local.log().identity())) {
 			handling.run();
 		}
 		else {

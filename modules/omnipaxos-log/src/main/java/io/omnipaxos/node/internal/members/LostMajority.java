@@ -164,7 +164,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 		ReplicaStatus log = replica.view().status();
 		ClusterConfig voters = log.configuration();
 		long connected = voters.nodes().stream().filter(this::isThere).count();
-		return log.indexes().decided() > 0 && !hasMajority(replica) && connected < voters.prepareQuorum()
+		return !LogReport.isUntouched(replica) && !hasMajority(replica) && connected < voters.prepareQuorum()
 				&& !voters.isSameAs(this.context.present());
 	}
 

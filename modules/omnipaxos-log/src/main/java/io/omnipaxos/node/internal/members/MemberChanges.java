@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
@@ -268,6 +269,7 @@ public final class MemberChanges {
 
 	/** Takes the steps that are possible now. Called by one thread at a time. */
 	public void tick() {
+		stopAllIfDiverged();
 		this.clusterStart.tick();
 		if (this.autopilot != null) {
 			this.autopilot.tick();
@@ -291,6 +293,22 @@ public final class MemberChanges {
 		this.changes.stream()
 			.filter((change) -> change == sought || change instanceof ConfigurationEnd)
 			.forEach(Change::tick);
+	}
+
+	/**
+	 * A log that the lone node lacked, or had empty, may not notice the fork itself. It
+	 * would confirm further writes, and attract new nodes.
+	 */
+	private void stopAllIfDiverged() {
+		for (Replica diverged : this.context.replicas()) {
+			if (diverged.view().failure() instanceof LogDivergedException) {
+				this.context.replicas()
+					.stream()
+					.filter((other) -> !other.view().isStopped())
+					.forEach((other) -> other.fail(new LogDivergedException(diverged.view().log())));
+				return;
+			}
+		}
 	}
 
 	private void tickLogs() {
