@@ -162,7 +162,7 @@ final class Remedies {
 			return this.endpoint::acceptEmptyStart;
 		}
 		String self = Long.toString(this.node.config().server().pid().value());
-		if (self.equals(textOf(request, "add")) && reports(HealthCode.VOTE_LOST)) {
+		if (self.equals(textOf(request, "add")) && (reports(HealthCode.VOTE_LOST) || reports(HealthCode.NO_VOTE))) {
 			return (operator) -> this.endpoint.change(operator, null, null, null, null, self, null);
 		}
 		return null;

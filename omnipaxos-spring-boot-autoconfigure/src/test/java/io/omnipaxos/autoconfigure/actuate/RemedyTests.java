@@ -19,6 +19,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport;
@@ -101,6 +102,20 @@ class RemedyTests {
 
 		assertThat(curl("Accept: */*")).endsWith("200");
 		assertContinues();
+	}
+
+	/** As after another node has continued alone, which must not be restarted. */
+	@Test
+	void aNodeWithoutAVoteAddsItself() throws Exception {
+		start();
+		assertThat(this.others.get(0).changeMembers(MemberChange.removing(1), PATIENCE)).succeedsWithin(PATIENCE);
+		await().atMost(PATIENCE)
+			.untilAsserted(
+					() -> assertThat(ReportedHealth.of(this.context).getDetails().toString()).contains("no-vote"));
+
+		assertThat(post("{\"add\": \"1\"}", Remedies.SECRET, SECRET).statusCode()).isEqualTo(200);
+
+		assertThat(log().status().configuration().nodes()).contains(new NodeId(1));
 	}
 
 	private void start(String... properties) {
