@@ -50,7 +50,7 @@ class GenericBeanAotProcessor implements BeanRegistrationAotProcessor {
 
 		private static CodeBlock codeOf(ResolvableType type) {
 			CodeBlock raw = CodeBlock.of("$T.resolveClassName($S, null)", ClassUtils.class, type.toClass().getName());
-			if (!type.hasGenerics() || type.hasUnresolvableGenerics()) {
+			if (!type.hasResolvableGenerics()) {
 				return CodeBlock.of("$T.forClass($L)", ResolvableType.class, raw);
 			}
 			return CodeBlock.of("$T.forClassWithGenerics($L, $L)", ResolvableType.class, raw,

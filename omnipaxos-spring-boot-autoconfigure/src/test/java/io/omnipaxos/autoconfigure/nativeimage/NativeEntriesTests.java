@@ -17,16 +17,19 @@ import io.omnipaxos.autoconfigure.ReplicatedEntry;
 import io.omnipaxos.autoconfigure.ReplicatedState;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.JacksonEntryCodec;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.type.TypeReference;
 
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
 import org.springframework.aot.generate.GeneratedFiles;
+import org.springframework.aot.generate.GeneratedFiles.Kind;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -106,6 +109,18 @@ class NativeEntriesTests {
 		ByteArrayOutputStream errors = new ByteArrayOutputStream();
 		int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
 		assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+	}
+
+	/** A log without its type could be injected in the place of any other. */
+	@Test
+	void aLogKeepsATypeThatHasAWildcard() throws IOException {
+		InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
+		process(files).writeGeneratedContent();
+		List<String> lines = new ArrayList<>();
+		for (String path : files.getGeneratedFiles(Kind.SOURCE).keySet()) {
+			files.getGeneratedFileContent(Kind.SOURCE, path).lines().forEach(lines::add);
+		}
+		assertThat(lines).anySatisfy((line) -> assertThat(line).contains("setTargetType", "ReplicatedLog", "Batch"));
 	}
 
 	private void assertThatIsBound(Class<?> type, String component) {
@@ -206,6 +221,10 @@ class NativeEntriesTests {
 
 	}
 
+	record Batch<T>(int size) {
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@AutoConfigurationPackage
 	static class Application {
@@ -213,6 +232,12 @@ class NativeEntriesTests {
 		@Bean
 		EntryType<Note> notes() {
 			return EntryType.of(Note.class);
+		}
+
+		@Bean
+		EntryType<Batch<?>> batches() {
+			return new EntryType<>("batches", JacksonEntryCodec.of(new TypeReference<Batch<?>>() {
+			}), null);
 		}
 
 		@Bean
