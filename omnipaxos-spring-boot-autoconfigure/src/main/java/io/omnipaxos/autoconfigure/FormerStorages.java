@@ -141,7 +141,7 @@ final class FormerStorages {
 		return Stream.of(Path.of("data", "omnipaxos", applicationName().folder(), "log"))
 			.filter(Files::isDirectory)
 			.map((log) -> new Place("the directory " + log, "remove 'omnipaxos.cluster.discovery'", true,
-					() -> ownerIn(log, (path) -> new FileNodeData(path, null))));
+					() -> ownerIn(log, FileNodeData::ownerOfLogs)));
 	}
 
 	private void find(StorageFactory storage, Predicate<NodeIdentity> own,
@@ -192,16 +192,16 @@ final class FormerStorages {
 							+ " @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none for that" + " URL",
 					false, () -> ownerAt(url)));
 		}
-		addDirectory(places, Type.FILE, "file", (path) -> new FileNodeData(path, null));
-		addDirectory(places, Type.ROCKSDB, "rocksdb", (path) -> new RocksDbNodeData(path, null));
+		addDirectory(places, Type.FILE, "file", FileNodeData::ownerOfLogs);
+		addDirectory(places, Type.ROCKSDB, "rocksdb", FormerStorages::ownerInRocksDb);
 		return places;
 	}
 
-	private void addDirectory(List<Place> places, Type type, String name, Opening opening) {
+	private void addDirectory(List<Place> places, Type type, String name, Reading reading) {
 		String path = property("omnipaxos.storage.%s.path".formatted(name));
 		if (path != null && this.properties.storage().type() != type && Files.isDirectory(Path.of(path))) {
 			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name), true,
-					() -> ownerIn(Path.of(path), opening)));
+					() -> ownerIn(Path.of(path), reading)));
 		}
 	}
 
@@ -210,9 +210,15 @@ final class FormerStorages {
 		return value.toString().isBlank() ? null : value.toString().strip();
 	}
 
-	private static Optional<NodeIdentity> ownerIn(Path directory, Opening opening) {
-		try (NodeData data = opening.open(directory)) {
+	private static Optional<NodeIdentity> ownerInRocksDb(Path directory) {
+		try (NodeData data = new RocksDbNodeData(directory, null)) {
 			return data.storage().usedLogs().isEmpty() ? Optional.empty() : Optional.of(data.identity());
+		}
+	}
+
+	private static Optional<NodeIdentity> ownerIn(Path directory, Reading reading) {
+		try {
+			return reading.ownerOfLogs(directory);
 		}
 		catch (StorageException | LinkageError ex) {
 			logger.debug("Can't look for logs in {}", directory, ex);
@@ -255,11 +261,11 @@ final class FormerStorages {
 	private record Place(String name, String remedy, boolean directory, Supplier<Optional<NodeIdentity>> owner) {
 	}
 
-	/** Opens the storage of a node in a directory, without creating one. */
+	/** Looks into a directory, without creating a storage. */
 	@FunctionalInterface
-	private interface Opening {
+	private interface Reading {
 
-		NodeData open(Path directory);
+		Optional<NodeIdentity> ownerOfLogs(Path directory);
 
 	}
 

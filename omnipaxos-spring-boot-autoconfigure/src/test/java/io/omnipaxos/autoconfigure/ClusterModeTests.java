@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -16,8 +17,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -27,6 +30,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.servlet.AnnotationConfigServletWebApplicationContext;
 import org.springframework.context.LifecycleProcessor;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -192,6 +196,11 @@ class ClusterModeTests {
 			log.load();
 			log.write(List.of(new StorageOp.Append(0,
 					List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1), Payload.EMPTY)))));
+
+			assertThatThrownBy(() -> outsideOfTheTest("cluster.discovery=database"), "while its writer runs")
+				.hasRootCauseInstanceOf(LogsElsewhereException.class);
+			assertThat(outsideOfTheTest("cluster.discovery=database storage.given-up=" + files.storageId()))
+				.isEqualTo("random modes LocalLogs");
 		}
 
 		assertThatThrownBy(() -> outsideOfTheTest("cluster.discovery=database"))
@@ -216,6 +225,23 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest("cluster.discovery=dns:localhost", config)).isEqualTo("7 modes Memory");
 		// It would be the only voter, and confirm writes in memory.
 		assertThat(outsideOfTheTest("cluster.discovery=database", config)).isEqualTo("refuses cluster.discovery");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cluster.discovery=directory", "cluster.discovery=database" })
+	void aChildContextUsesTheNodeOfItsParent(String settings) {
+		List<Integer> nodes = new ArrayList<>();
+		outsideOfTheTest(settings, (parent) -> parent.registerBean(SmartInitializingSingleton.class, () -> () -> {
+			try (var child = new AnnotationConfigApplicationContext()) {
+				child.setParent(parent);
+				child.registerBean("lifecycleProcessor", LifecycleProcessor.class,
+						() -> mock(LifecycleProcessor.class));
+				child.register(CONFIGURATIONS);
+				child.refresh();
+				nodes.add(child.getBeansOfType(OmniPaxosNode.class).size());
+			}
+		}));
+		assertThat(nodes).containsExactly(0);
 	}
 
 	@Test

@@ -52,13 +52,14 @@ public enum ClusterMode {
 		}
 		boolean ownParts = Stream.of(OmniPaxosConfig.class, StorageFactory.class, Transport.class)
 			.anyMatch((type) -> hasBean(beans, type));
-		// These three modes only work with all of their own parts.
-		if (ownParts && mode == DATABASE) {
+		// With a formation, they belong to the node of a parent context.
+		if (ownParts && mode == DATABASE && !hasBean(beans, ClusterFormation.class)) {
 			throw new InvalidConfigurationPropertyValueException(DISCOVERY, discovery(environment),
 					"must not be set together with a bean of type OmniPaxosConfig, StorageFactory or Transport, with"
 							+ " which the logs would not be in the database. Remove one of them");
 		}
-		return (ownParts && (mode == DIRECTORY || mode == TEST)) ? STATIC : mode;
+		// The other modes only work with all of their own parts.
+		return (ownParts && mode != NETWORK) ? STATIC : mode;
 	}
 
 	private static boolean hasBean(ListableBeanFactory beans, Class<?> type) {

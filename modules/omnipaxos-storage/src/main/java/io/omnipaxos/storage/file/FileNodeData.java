@@ -2,9 +2,12 @@ package io.omnipaxos.storage.file;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
+import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,20 @@ public final class FileNodeData implements NodeData {
 			throw NodeData.missing();
 		}
 		this.factory = new FileStorageFactory(directory, (found) -> NodeData.claim(found, ifNew));
+	}
+
+	/**
+	 * Returns the owner of the logs in a directory, if any of them was used, or if a node
+	 * has the directory open.
+	 * @throws StorageException if it has no data, or can't be read
+	 */
+	public static Optional<NodeIdentity> ownerOfLogs(Path directory) {
+		try (NodeData data = new FileNodeData(directory, null)) {
+			return data.storage().usedLogs().isEmpty() ? Optional.empty() : Optional.of(data.identity());
+		}
+		catch (StorageUnavailableException ex) {
+			return Optional.of(NodeFile.identityIn(directory));
+		}
 	}
 
 	@Override

@@ -85,6 +85,16 @@ final class NodeFile {
 		}
 	}
 
+	/** Needs no lock, as the file is only replaced as a whole. */
+	static NodeIdentity identityIn(Path directory) {
+		try {
+			return NodeRecord.readFrom(directory.resolve(NAME)).identity();
+		}
+		catch (IOException ex) {
+			throw new StorageException("The directory %s can't be read: %s".formatted(directory, ex), ex);
+		}
+	}
+
 	/**
 	 * Returns sibling directories with logs of the same node. The node may have been
 	 * meant to start in one of them.
