@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -85,12 +84,12 @@ final class FormerStorages {
 		}
 		if (mode == ClusterMode.DATABASE) {
 			find(storage, (owner) -> true, (place, owner) -> "move them to the database, as docs/moving.md describes",
-					Stream.concat(places().stream(), sharedDirectory()).toList());
+					withSharedDirectory());
 		}
 		else if (mode == ClusterMode.NETWORK && !(storage instanceof MemoryStorageFactory)) {
 			// With a node ID, the default name was not that of the application.
 			find(storage, (owner) -> owner.cluster().equals(cluster) || owner.cluster().equals(formation.clusterName()),
-					(place, owner) -> place.directory() ? place.remedy() : withNodeId(owner));
+					(place, owner) -> place.directory() ? place.remedy() : withNodeId(owner), withSharedDirectory());
 		}
 		else if (this.beans.containsBean(CHOSEN) && this.properties.storage().type() != Type.MEMORY) {
 			find(storage, (owner) -> owner.cluster().equals(cluster) && owner.node().equals(node),
@@ -136,12 +135,15 @@ final class FormerStorages {
 		return ApplicationName.of(this.properties.cluster().name(), this.environment, this.beans);
 	}
 
-	/** Returns the log of the instances on this machine, if there is one. */
-	private Stream<Place> sharedDirectory() {
-		return Stream.of(Path.of("data", "omnipaxos", applicationName().folder(), "log"))
-			.filter(Files::isDirectory)
-			.map((log) -> new Place("the directory " + log, "remove 'omnipaxos.cluster.discovery'", true,
+	/** Returns all places, and the log of the instances on this machine. */
+	private List<Place> withSharedDirectory() {
+		List<Place> places = places();
+		Path log = Path.of("data", "omnipaxos", applicationName().folder(), "log");
+		if (Files.isDirectory(log)) {
+			places.add(new Place("the directory " + log, "move them to one disk, as docs/moving.md describes", true,
 					() -> ownerIn(log, FileNodeData::ownerOfLogs)));
+		}
+		return places;
 	}
 
 	private void find(StorageFactory storage, Predicate<NodeIdentity> own,

@@ -189,22 +189,23 @@ class ClusterModeTests {
 		}
 	}
 
-	@Test
-	void theLogOfThisMachineIsNotLeftBehindForAnEmptyDatabase() {
+	@ParameterizedTest
+	@ValueSource(strings = { "cluster.discovery=database",
+			"cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR" })
+	void theLogOfThisMachineIsNotLeftBehindForAnEmptyStorage(String settings) {
 		try (StorageFactory files = new FileStorageFactory(Path.of("data", "omnipaxos", APPLICATION, "log"),
 				APPLICATION, new NodeId(1)); Storage log = files.open("orders")) {
 			log.load();
 			log.write(List.of(new StorageOp.Append(0,
 					List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1), Payload.EMPTY)))));
 
-			assertThatThrownBy(() -> outsideOfTheTest("cluster.discovery=database"), "while its writer runs")
+			assertThatThrownBy(() -> outsideOfTheTest(settings), "while its writer runs")
 				.hasRootCauseInstanceOf(LogsElsewhereException.class);
-			assertThat(outsideOfTheTest("cluster.discovery=database storage.given-up=" + files.storageId()))
-				.isEqualTo("random modes LocalLogs");
+			assertThat(outsideOfTheTest(settings + " storage.given-up=" + files.storageId()))
+				.startsWith("random modes");
 		}
 
-		assertThatThrownBy(() -> outsideOfTheTest("cluster.discovery=database"))
-			.hasRootCauseInstanceOf(LogsElsewhereException.class);
+		assertThatThrownBy(() -> outsideOfTheTest(settings)).hasRootCauseInstanceOf(LogsElsewhereException.class);
 	}
 
 	/** It would share the logs of the default name with every other such application. */
