@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.storage.file.ShortSegments;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,8 +50,9 @@ class OtherFileSystemsTests {
 
 	@Test
 	void aRenameThatFailsIsNamed() throws Exception {
-		assertThat(write("-e", "trace=/^rename", "-e", "inject=/^rename:error=EIO")).contains(
-				"can't be used: Can't rename %s to node: Input/output error".formatted(this.data.resolve("node.new")));
+		assertThat(write("-e", "trace=/^rename", "-e", "inject=/^rename:error=EIO"))
+			.contains("can't be used: Can't rename %s to node: Input/output error"
+				.formatted(ShortSegments.unfinished(this.data, "node")));
 	}
 
 	@Test

@@ -52,7 +52,7 @@ class TooManyFilesTests {
 			while (!Files.exists(data.resolve("log-1/segment-0000000005"))) {
 				write(log, index++);
 			}
-			Path next = data.resolve("log-1/segment.new");
+			Path next = ShortSegments.unfinished(data, "log-1/segment");
 			while (!Files.exists(next)) {
 				write(log, index++);
 			}

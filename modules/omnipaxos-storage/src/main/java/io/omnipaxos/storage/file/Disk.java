@@ -28,9 +28,6 @@ final class Disk {
 
 	private static final Logger logger = LoggerFactory.getLogger(Disk.class);
 
-	/** Suffix of files that do not have their final name yet. */
-	static final String UNFINISHED = ".new";
-
 	private static final boolean WINDOWS = File.separatorChar != '/';
 
 	/** How long to repeat an operation that is refused temporarily. */
@@ -145,23 +142,6 @@ final class Disk {
 		catch (NoSuchFileException ex) {
 			return false;
 		}
-	}
-
-	/**
-	 * Replaces the content of a file atomically: after a crash it has either the old or
-	 * the new content.
-	 */
-	static void replace(Path file, byte[] content) throws IOException {
-		Path unfinished = file.resolveSibling(file.getFileName() + UNFINISHED);
-		CalmIo.call(() -> {
-			try (FileChannel channel = open(unfinished, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
-					StandardOpenOption.WRITE)) {
-				writeFully(channel, ByteBuffer.wrap(content), 0);
-				channel.force(true);
-				return channel;
-			}
-		});
-		putInPlace(unfinished, file);
 	}
 
 	/** Renames a finished file to its final name. */

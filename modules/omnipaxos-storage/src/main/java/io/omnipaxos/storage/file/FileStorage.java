@@ -38,8 +38,6 @@ final class FileStorage implements Storage {
 
 	private final LogFiles log;
 
-	private final DirectoryOwner owner;
-
 	private final Housekeeper housekeeper;
 
 	private final FullDisk disk;
@@ -62,15 +60,12 @@ final class FileStorage implements Storage {
 	/**
 	 * Opens a log.
 	 * @param log files of the log
-	 * @param owner this process as the owner of their directory
 	 * @param housekeeper runs background tasks
 	 * @param disk writer that handles a full disk
 	 * @param onClose called when the log is no longer used
 	 */
-	FileStorage(LogFiles log, DirectoryOwner owner, Housekeeper housekeeper, FullDisk disk, Runnable onClose)
-			throws IOException {
+	FileStorage(LogFiles log, Housekeeper housekeeper, FullDisk disk, Runnable onClose) throws IOException {
 		this.log = log;
-		this.owner = owner;
 		this.housekeeper = housekeeper;
 		StoredLog stored = StoredLog.open(log);
 		Snapshots.check(log, stored.header());
@@ -104,11 +99,9 @@ final class FileStorage implements Storage {
 
 	private void carryOut(WritePlan plan) {
 		try {
-			// Before, so that the records of a later owner stay whole. After, so that
-			// nothing is confirmed which that owner has not read.
-			this.owner.check();
+			// So that the records of a later owner stay whole.
+			this.log.writer().check();
 			write(plan);
-			this.owner.check();
 			this.staged = plan.staged();
 		}
 		catch (IOException ex) {
@@ -140,6 +133,7 @@ final class FileStorage implements Storage {
 		LogHeader after = plan.after();
 		this.snapshots.apply(plan.snapshots());
 		if (plan.entries().isEmpty() && after.equals(before)) {
+			this.log.writer().check();
 			return;
 		}
 		if (after.snapshotNumber() != before.snapshotNumber()) {
@@ -147,6 +141,8 @@ final class FileStorage implements Storage {
 		}
 		this.journal.write(after.toBytes(this.log.owner().logId(), this.log.name()), after.state().acceptedIndex(),
 				EntryBlock.of(plan.from(), plan.entries(), BLOCK_BYTES));
+		// So that nothing is confirmed or deleted for a record that a later owner lacks.
+		this.log.writer().check();
 		List<Path> unneeded = new ArrayList<>();
 		if (plan.dropBefore() > 0) {
 			unneeded.addAll(this.journal.dropBefore(after.state().compactedIndex()));

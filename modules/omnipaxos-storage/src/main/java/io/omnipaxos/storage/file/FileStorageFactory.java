@@ -101,7 +101,7 @@ public final class FileStorageFactory implements StorageFactory {
 			throw unusable(ex);
 		}
 		try {
-			this.owner = DirectoryOwner.become(directory);
+			this.owner = new DirectoryOwner(directory);
 			this.node = new NodeFile(directory, this.owner, claim);
 		}
 		catch (IOException ex) {
@@ -139,6 +139,27 @@ public final class FileStorageFactory implements StorageFactory {
 	private StorageException unusable(IOException cause) {
 		return new StorageException("The directory %s can't be used: %s".formatted(this.directory,
 				DirectoryProblem.of(this.directory, cause)), cause);
+	}
+
+	/**
+	 * Shuts out a process that had this directory open and may only be suspended, as it
+	 * can be where file locks don't exclude each other. Copies the last two files of each
+	 * log, so that a write which that process has begun does not reach the log.
+	 * @throws IllegalStateException if a log is open
+	 * @throws StorageException if the files can't be copied
+	 */
+	public synchronized void shutOutEarlierOwner() {
+		checkOpen();
+		if (!this.open.isEmpty()) {
+			throw new IllegalStateException("Logs are open already: " + this.open.keySet());
+		}
+		NodeRecord known = this.node.record();
+		for (String log : known.logs().keySet()) {
+			reading(log, () -> {
+				StoredLog.renew(files(log, known));
+				return log;
+			});
+		}
 	}
 
 	NodeFile node() {
@@ -210,7 +231,7 @@ public final class FileStorageFactory implements StorageFactory {
 			// Opening a log repairs its end.
 			this.owner.check();
 			LogFiles files = files(log, this.node.record());
-			FileStorage storage = new FileStorage(files, this.owner, this.housekeeper,
+			FileStorage storage = new FileStorage(files, this.housekeeper,
 					new FullDisk(files, this.housekeeper, this.waitsForSpace), () -> closed(log));
 			this.open.put(log, storage);
 			return storage;
@@ -220,7 +241,7 @@ public final class FileStorageFactory implements StorageFactory {
 	private LogFiles files(String log, NodeRecord known) {
 		int logId = Objects.requireNonNull(known.logs().get(log));
 		return new LogFiles(this.directory.resolve(LogFiles.DIRECTORY + logId), log, new LogOwner(storageId(), logId),
-				this.segmentSize);
+				this.segmentSize, this.owner);
 	}
 
 	@Override

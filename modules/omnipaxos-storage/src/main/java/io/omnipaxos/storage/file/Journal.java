@@ -67,7 +67,7 @@ final class Journal {
 		this.next = new NextSegment(log, housekeeper);
 		this.disk = disk;
 		this.sealed = stored.sealed();
-		this.active = new SegmentWriter(this.records, last.file(), last.index(), last.end());
+		this.active = new SegmentWriter(log.writer(), this.records, last.file(), last.index(), last.end());
 		this.full = Files.size(last.file().path());
 		this.length = stored.header().state().acceptedIndex();
 		this.state = last.state();
@@ -126,11 +126,11 @@ final class Journal {
 			// The next segment comes first: if the present one is sealed and has no
 			// successor, a file is missing.
 			SegmentFile following = made.at(this.log.segment(made.number()));
-			Disk.putInPlace(made.path(), following.path());
+			this.log.writer().putInPlace(made.path(), following.path());
 			List<Segment> more = new ArrayList<>(this.sealed);
 			more.add(this.active.seal(this.state, this.disk));
 			this.sealed = List.copyOf(more);
-			this.active = new SegmentWriter(this.records, following, new SegmentIndex(this.length),
+			this.active = new SegmentWriter(this.log.writer(), this.records, following, new SegmentIndex(this.length),
 					SegmentFile.HEADER_BYTES);
 			this.full = Files.size(following.path());
 		}

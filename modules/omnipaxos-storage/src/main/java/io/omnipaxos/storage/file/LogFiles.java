@@ -18,8 +18,9 @@ import io.omnipaxos.storage.format.DiskSpace;
  * @param name name of the log
  * @param owner owner of the files
  * @param segmentSize maximum size of a segment
+ * @param writer this process, through which the files are changed
  */
-record LogFiles(Path directory, String name, LogOwner owner, long segmentSize) {
+record LogFiles(Path directory, String name, LogOwner owner, long segmentSize, DirectoryOwner writer) {
 
 	/** Prefix of the directories of logs. */
 	static final String DIRECTORY = "log-";
@@ -57,7 +58,7 @@ record LogFiles(Path directory, String name, LogOwner owner, long segmentSize) {
 
 	/** Returns the path at which the next segment is created. */
 	Path nextSegment() {
-		return this.directory.resolve("segment" + Disk.UNFINISHED);
+		return this.writer.unfinished(this.directory.resolve("segment"));
 	}
 
 	/**

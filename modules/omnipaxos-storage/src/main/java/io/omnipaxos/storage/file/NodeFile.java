@@ -46,6 +46,7 @@ final class NodeFile {
 			throws IOException {
 		this.path = directory.resolve(NAME);
 		this.owner = owner;
+		owner.deleteUnfinished(directory);
 		Disk.syncDirectory(directory);
 		if (Files.exists(this.path)) {
 			this.record = NodeRecord.readFrom(this.path);
@@ -54,7 +55,7 @@ final class NodeFile {
 		else {
 			checkEmpty(directory);
 			this.record = new NodeRecord(claim.apply(null), Map.of(), Map.of(), Map.of());
-			this.record.writeTo(this.path);
+			this.record.writeTo(this.path, owner);
 		}
 	}
 
@@ -157,8 +158,7 @@ final class NodeFile {
 	synchronized void change(UnaryOperator<NodeRecord> change) {
 		NodeRecord changed = change.apply(this.record);
 		try {
-			this.owner.check();
-			changed.writeTo(this.path);
+			changed.writeTo(this.path, this.owner);
 			this.owner.check();
 		}
 		catch (IOException ex) {

@@ -75,7 +75,7 @@ record NodeRecord(NodeIdentity identity, Map<String, Integer> logs, Map<String, 
 	}
 
 	/** Writes the record and replaces the previous one. */
-	void writeTo(Path file) throws IOException {
+	void writeTo(Path file, DirectoryOwner owner) throws IOException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		DataOutputStream out = new DataOutputStream(bytes);
 		out.writeLong(MAGIC);
@@ -93,7 +93,7 @@ record NodeRecord(NodeIdentity identity, Map<String, Integer> logs, Map<String, 
 			write(this.known, out);
 		}
 		out.writeInt(checkOf(bytes.toByteArray(), bytes.size()));
-		Disk.replace(file, bytes.toByteArray());
+		owner.replace(file, bytes.toByteArray());
 	}
 
 	private static void write(Map<String, Integer> logs, DataOutputStream out) throws IOException {

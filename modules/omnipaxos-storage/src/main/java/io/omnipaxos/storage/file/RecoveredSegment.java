@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 import io.omnipaxos.storage.file.RecordFormat.Kind;
 import org.jspecify.annotations.Nullable;
@@ -88,10 +88,12 @@ record RecoveredSegment(SegmentFile file, SegmentIndex index, @Nullable StoredRe
 		}
 		Path mark = log.torn(file.number());
 		if (torn > 0 || (goesOn && size < file.size())) {
-			Disk.replace(mark, new byte[0]);
-			giveBackFrom(file, end, Math.max(size, file.size()));
+			log.writer().replace(mark, new byte[0]);
+			giveBackFrom(log.writer(), file, end, Math.max(size, file.size()));
 		}
-		Disk.delete(mark);
+		if (Files.exists(mark)) {
+			log.writer().delete(List.of(mark));
+		}
 	}
 
 	/**
@@ -101,9 +103,9 @@ record RecoveredSegment(SegmentFile file, SegmentIndex index, @Nullable StoredRe
 	 * the torn write would be there again, after newer records. The rest of the last
 	 * record's block is rewritten together with that record at each start.
 	 */
-	private static void giveBackFrom(SegmentFile file, long end, long size) throws IOException {
+	private static void giveBackFrom(DirectoryOwner owner, SegmentFile file, long end, long size) throws IOException {
 		CalmIo.call(() -> {
-			try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
+			try (FileChannel channel = owner.open(file.path())) {
 				channel.truncate(end);
 				if (size > end) {
 					Disk.writeFully(channel, ByteBuffer.allocate(1), size - 1);
@@ -128,17 +130,18 @@ record RecoveredSegment(SegmentFile file, SegmentIndex index, @Nullable StoredRe
 	 * Writes the last record again. If its sync had failed, the record may only be in the
 	 * system's cache, and another sync would not write it.
 	 */
-	void rewriteLast() throws IOException {
+	void rewriteLast(DirectoryOwner owner) throws IOException {
 		if (this.last != null) {
 			try (FileWindow window = new FileWindow(this.file.path())) {
-				write(this.file, window.allAt(this.last.position(), this.last.length()), this.last.position());
+				write(owner, this.file, window.allAt(this.last.position(), this.last.length()), this.last.position());
 			}
 		}
 	}
 
-	private static void write(SegmentFile file, ByteBuffer bytes, long position) throws IOException {
+	private static void write(DirectoryOwner owner, SegmentFile file, ByteBuffer bytes, long position)
+			throws IOException {
 		CalmIo.call(() -> {
-			try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
+			try (FileChannel channel = owner.open(file.path())) {
 				Disk.writeFully(channel, bytes.duplicate(), position);
 				channel.force(true);
 				return channel;

@@ -31,6 +31,8 @@ final class SegmentChannel implements Closeable {
 
 	private static final Logger logger = LoggerFactory.getLogger(SegmentChannel.class);
 
+	private final DirectoryOwner owner;
+
 	private final Path file;
 
 	private FileChannel cached;
@@ -39,13 +41,14 @@ final class SegmentChannel implements Closeable {
 
 	private boolean takesDirectWrites = true;
 
-	SegmentChannel(Path file) throws IOException {
+	SegmentChannel(DirectoryOwner owner, Path file) throws IOException {
+		this.owner = owner;
 		this.file = file;
 		this.cached = open();
 	}
 
 	private FileChannel open() throws IOException {
-		return CalmIo.call(() -> Disk.open(this.file, StandardOpenOption.WRITE));
+		return CalmIo.call(() -> this.owner.open(this.file));
 	}
 
 	/**
@@ -80,7 +83,7 @@ final class SegmentChannel implements Closeable {
 		try {
 			if (this.takesDirectWrites) {
 				if (this.direct == null || !this.direct.isOpen()) {
-					this.direct = FileChannel.open(this.file, StandardOpenOption.WRITE, directIo());
+					this.direct = this.owner.checked(FileChannel.open(this.file, StandardOpenOption.WRITE, directIo()));
 				}
 				record.writeTo(this.direct);
 			}

@@ -2,10 +2,11 @@ package io.omnipaxos.storage.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 
 /** Appends records to a segment. For one thread. */
 final class SegmentWriter {
+
+	private final DirectoryOwner owner;
 
 	private final RecordWriter records;
 
@@ -20,17 +21,20 @@ final class SegmentWriter {
 
 	/**
 	 * Continues a segment.
+	 * @param owner this process as the owner of the directory
 	 * @param records writes the records
 	 * @param file file of the segment
 	 * @param index index of its records
 	 * @param end position after the last record
 	 */
-	SegmentWriter(RecordWriter records, SegmentFile file, SegmentIndex index, long end) throws IOException {
+	SegmentWriter(DirectoryOwner owner, RecordWriter records, SegmentFile file, SegmentIndex index, long end)
+			throws IOException {
+		this.owner = owner;
 		this.records = records;
 		this.index = index;
 		this.position = end;
 		this.segment = new Segment(file, index.begin(), index.waypoints());
-		this.channel = new SegmentChannel(file.path());
+		this.channel = new SegmentChannel(owner, file.path());
 	}
 
 	/**
@@ -66,14 +70,14 @@ final class SegmentWriter {
 		RecordDraft last = RecordDraft.seal(state, this.index);
 		disk.write(last.length(), () -> append(last));
 		close();
-		truncate(this.segment.file(), this.position);
+		truncate(this.owner, this.segment.file(), this.position);
 		return new Segment(this.segment.file(), this.index.begin(), null);
 	}
 
 	/** Truncates a segment after its last record. */
-	static void truncate(SegmentFile file, long end) throws IOException {
+	static void truncate(DirectoryOwner owner, SegmentFile file, long end) throws IOException {
 		CalmIo.call(() -> {
-			try (FileChannel channel = Disk.open(file.path(), StandardOpenOption.WRITE)) {
+			try (FileChannel channel = owner.open(file.path())) {
 				return channel.truncate(end);
 			}
 		});

@@ -42,11 +42,12 @@ final class Snapshots {
 		if (stored != null && Files.size(installed) != SnapshotFile.fileSize(stored.size())) {
 			throw log.damaged(installed, "its size is wrong");
 		}
-		for (Path file : log.snapshots().values()) {
-			if (stored == null || !file.equals(installed)) {
-				Disk.delete(file);
-			}
-		}
+		log.writer()
+			.delete(log.snapshots()
+				.values()
+				.stream()
+				.filter((file) -> stored == null || !file.equals(installed))
+				.toList());
 	}
 
 	/**
@@ -60,8 +61,7 @@ final class Snapshots {
 			else if (change instanceof SnapshotChange.Add add) {
 				SnapshotFile file = this.aside.get(add.number());
 				if (file == null) {
-					file = new SnapshotFile(this.log.snapshot(add.number()), this.log.owner().salt(add.number()),
-							this.disk);
+					file = new SnapshotFile(unfinished(add.number()), this.log.owner().salt(add.number()), this.disk);
 					this.aside.put(add.number(), file);
 				}
 				file.add(add.data());
@@ -74,7 +74,7 @@ final class Snapshots {
 		SnapshotFile finished = this.aside.remove(number);
 		if (finished != null) {
 			finished.finish();
-			Disk.syncDirectory(this.log.directory());
+			this.log.writer().putInPlace(unfinished(number), this.log.snapshot(number));
 		}
 	}
 
@@ -90,9 +90,13 @@ final class Snapshots {
 	private void discard(Map<Long, SnapshotFile> files) throws IOException {
 		for (Map.Entry<Long, SnapshotFile> file : files.entrySet()) {
 			file.getValue().close();
-			Disk.delete(this.log.snapshot(file.getKey()));
+			Disk.delete(unfinished(file.getKey()));
 		}
 		files.clear();
+	}
+
+	private Path unfinished(long number) {
+		return this.log.writer().unfinished(this.log.snapshot(number));
 	}
 
 	void close() throws IOException {

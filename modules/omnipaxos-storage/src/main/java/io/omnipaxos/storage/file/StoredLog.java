@@ -28,6 +28,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 	 */
 	static void create(LogFiles log) throws IOException {
 		Disk.createDirectory(log.directory());
+		log.writer().deleteUnfinished(log.directory());
 		TreeMap<Long, Path> files = log.segments();
 		// A segment without records was created just before the process ended.
 		if (!files.isEmpty() && (files.lastKey() > 1 || recover(log, files, 1).last() != null)) {
@@ -39,7 +40,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 		}
 		SegmentFile first = SegmentFile.create(log.nextSegment(), log.owner(), 1, log.firstSegmentSize(), true,
 				() -> true);
-		Disk.putInPlace(first.path(), log.segment(1));
+		log.writer().putInPlace(first.path(), log.segment(1));
 	}
 
 	/**
@@ -47,9 +48,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 	 * not needed.
 	 */
 	static StoredLog open(LogFiles log) throws IOException {
-		if (!Files.isDirectory(log.directory())) {
-			throw log.missing(log.directory());
-		}
+		deleteUnfinished(log);
 		Disk.syncDirectory(log.directory());
 		TreeMap<Long, Path> files = log.segments();
 		if (files.isEmpty()) {
@@ -64,7 +63,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 			last = (number == 1) ? last.goingOn(0, new byte[0])
 					: afterPrevious(log, last, recover(log, files, number - 1));
 		}
-		last.rewriteLast();
+		last.rewriteLast(log.writer());
 		LogHeader header = header(log, last.state());
 		Deque<Segment> sealed = new ArrayDeque<>();
 		long number = last.file().number();
@@ -77,11 +76,26 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 			sealed.addFirst(segment);
 			begin = Math.min(begin, segment.begin());
 		}
-		for (Path unneeded : files.headMap(number).values()) {
-			Disk.delete(unneeded);
-		}
-		Disk.delete(log.nextSegment());
+		log.writer().delete(files.headMap(number).values());
 		return new StoredLog(header, List.copyOf(sealed), last);
+	}
+
+	/**
+	 * Replaces the segments that an earlier owner may still write with copies. It seals a
+	 * segment after it has put the next one in place, so these are the last two.
+	 */
+	static void renew(LogFiles log) throws IOException {
+		deleteUnfinished(log);
+		for (Path segment : log.segments().descendingMap().values().stream().limit(2).toList()) {
+			log.writer().renew(segment);
+		}
+	}
+
+	private static void deleteUnfinished(LogFiles log) throws IOException {
+		if (!Files.isDirectory(log.directory())) {
+			throw log.missing(log.directory());
+		}
+		log.writer().deleteUnfinished(log.directory());
 	}
 
 	private static LogHeader header(LogFiles log, byte[] state) {
@@ -94,10 +108,10 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 	private static RecoveredSegment afterPrevious(LogFiles log, RecoveredSegment empty, RecoveredSegment previous)
 			throws IOException {
 		if (previous.isSealed()) {
-			previous.rewriteLast();
+			previous.rewriteLast(log.writer());
 			return empty.goingOn(header(log, previous.state()).state().acceptedIndex(), previous.state());
 		}
-		Disk.delete(empty.file().path());
+		log.writer().delete(List.of(empty.file().path()));
 		Disk.syncDirectory(log.directory());
 		return previous;
 	}
@@ -126,7 +140,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 		if (!read.isSealed()) {
 			throw log.damaged(file.path(), "what was written after position %s is missing".formatted(read.end()));
 		}
-		SegmentWriter.truncate(file, read.end());
+		SegmentWriter.truncate(log.writer(), file, read.end());
 		return new Segment(file, read.index().begin(), null);
 	}
 

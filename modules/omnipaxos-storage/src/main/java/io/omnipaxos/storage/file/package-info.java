@@ -3,8 +3,10 @@
  * <p>
  * A directory belongs to one node. The file {@code node} contains the owner, the list of
  * logs, and the identities of the peers' storages. The file {@code lock} is locked while
- * the directory is open, and {@code owner} has a token of the process that opened it
- * last. Each log has a subdirectory with segments and at most one snapshot.
+ * the directory is open, and {@code owner} has a token of the process that opened it last
+ * ({@link DirectoryOwner}). Each log has a subdirectory with segments and at most one
+ * snapshot. Files that end with {@code .new} are not finished, and are deleted at the
+ * next start.
  * <p>
  * <b>Segments</b> are numbered, and form the log together. Nothing is written twice, and
  * written data are never changed. Each write appends one record to the last segment, with

@@ -222,7 +222,8 @@ class FileFailureTests {
 			storage.write(List.of(new SetPromise(ballot(7)), new SetDecided(this.length, sessions(this.length, 1)),
 					new Trim(this.length, sessions(this.length, 1))));
 		}
-		LogFiles log = new LogFiles(node().resolve("log-1"), LOG, new LogOwner(storageId, 1), 1 << 20);
+		LogFiles log = new LogFiles(node().resolve("log-1"), LOG, new LogOwner(storageId, 1), 1 << 20,
+				new DirectoryOwner(node()));
 		RecoveredSegment last = StoredLog.open(log).last();
 		long next = last.file().number() + 1;
 		for (boolean sealed : new boolean[] { false, true }) {
@@ -230,7 +231,8 @@ class FileFailureTests {
 			if (sealed) {
 				FullDisk disk = new FullDisk(log, new Housekeeper(() -> {
 				}), false);
-				new SegmentWriter(new RecordWriter(), last.file(), last.index(), last.end()).seal(last.state(), disk);
+				new SegmentWriter(log.writer(), new RecordWriter(), last.file(), last.index(), last.end())
+					.seal(last.state(), disk);
 			}
 			for (int start = 0; start < 2; start++) {
 				StoredLog stored = StoredLog.open(log);
@@ -241,7 +243,9 @@ class FileFailureTests {
 		try (StorageFactory factory = open(); Storage storage = factory.open(LOG)) {
 			storage.write(List.of(new SetPromise(ballot(8))));
 		}
-		assertThat(StoredLog.open(log).header().state().promise()).isEqualTo(ballot(8));
+		try (StorageFactory factory = open(); Storage storage = factory.open(LOG)) {
+			assertThat(storage.load().promise()).isEqualTo(ballot(8));
+		}
 	}
 
 	@Test

@@ -86,7 +86,8 @@ class FullDiskTests {
 	}
 
 	private FullDisk disk() {
-		LogFiles log = new LogFiles(this.directory, "log", new LogOwner("storage", 1), 1 << 20);
+		LogFiles log = new LogFiles(this.directory, "log", new LogOwner("storage", 1), 1 << 20,
+				new DirectoryOwner(this.directory));
 		return new FullDisk(log, this.housekeeper, false);
 	}
 

@@ -58,7 +58,7 @@ class LongRecordTests {
 	void whatTheDiskDoesNotTakePastTheCacheGoesThroughIt() throws IOException {
 		Path file = Files.createFile(this.directory.resolve("segment"));
 		AtomicInteger tries = new AtomicInteger();
-		try (SegmentChannel channel = new SegmentChannel(file)) {
+		try (SegmentChannel channel = new SegmentChannel(new DirectoryOwner(this.directory), file)) {
 			for (int record = 0; record < 2; record++) {
 				byte[] content = bytes(LONG, record).array();
 				long position = (long) record * LONG;

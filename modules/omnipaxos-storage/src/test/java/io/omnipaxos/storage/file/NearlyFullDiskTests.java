@@ -165,8 +165,10 @@ class NearlyFullDiskTests {
 		for (long index = 0; index < 25; index++) {
 			log.write(List.of(new Append(index, List.of(entry(index)))));
 		}
-		Path next = this.disk.path().resolve("data/log-1/segment.new");
-		await().until(() -> Files.exists(next) && Files.size(next) == 8 * MEGABYTE);
+		await().until(() -> {
+			Path next = ShortSegments.unfinished(this.disk.path().resolve("data"), "log-1/segment");
+			return Files.exists(next) && Files.size(next) == 8 * MEGABYTE;
+		});
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package io.omnipaxos.storage.file;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.omnipaxos.core.model.NodeId;
@@ -15,6 +17,11 @@ public final class ShortSegments {
 
 	public static StorageFactory open(Path directory, String cluster, NodeId node) {
 		return new FileStorageFactory(directory, cluster, node, SIZE);
+	}
+
+	/** Returns where the present owner of a directory prepares a file. */
+	public static Path unfinished(Path directory, String file) throws IOException {
+		return directory.resolve("%s.%s.new".formatted(file, Files.readString(directory.resolve("owner"))));
 	}
 
 }

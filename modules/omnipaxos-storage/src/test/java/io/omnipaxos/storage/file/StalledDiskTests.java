@@ -45,7 +45,7 @@ class StalledDiskTests {
 		StorageFactory stopped = open();
 		Storage first = stopped.open("first");
 		Storage second = stopped.open("second");
-		Path pipe = pipeFor(this.directory.resolve("node/log-1/segment.new"));
+		Path pipe = pipeFor(ShortSegments.unfinished(this.directory.resolve("node"), "log-1/segment"));
 		append(first, 0);
 		append(second, 0);
 		await("creation of the first segment, which closing would otherwise cancel")
@@ -60,7 +60,7 @@ class StalledDiskTests {
 		try (StorageFactory next = await().ignoreExceptionsInstanceOf(StorageException.class)
 			.until(this::open, (opened) -> true)) {
 			assertThat(next.open("second").load().acceptedIndex()).isEqualTo(1);
-			assertThat(this.directory.resolve("node/log-2/segment.new")).doesNotExist();
+			assertThat(this.directory.resolve("node/log-2")).isDirectoryNotContaining("glob:**.new");
 		}
 	}
 

@@ -24,7 +24,6 @@ import io.omnipaxos.autoconfigure.internal.SharedDirectoryException;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageIdentityException;
 import io.omnipaxos.storage.file.FileNodeData;
 import io.omnipaxos.storage.file.FileStorageFactory;
@@ -196,8 +195,8 @@ public final class SharedDirectory {
 				cause);
 	}
 
-	private StorageFactory openStorage() {
-		StorageFactory storage = openLog(this.path.resolve(LOG));
+	private FileStorageFactory openStorage() {
+		FileStorageFactory storage = openLog(this.path.resolve(LOG));
 		try {
 			// In a copy of the directory, it leads to the instances of the original.
 			Files.deleteIfExists(this.path.resolve(ADDRESS));
@@ -214,7 +213,7 @@ public final class SharedDirectory {
 	 * The other modes store the name of the application, which this directory has. A log
 	 * that was moved or restored from one of them gets the name in the settings.
 	 */
-	private StorageFactory openLog(Path log) {
+	private FileStorageFactory openLog(Path log) {
 		try {
 			return FileStorageFactory.waitingForSpace(log, this.cluster, WRITER);
 		}

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.storage.file.FileStorageFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,8 +25,9 @@ import org.slf4j.LoggerFactory;
  * also puts its token into the file {@code writer}. Another instance that finds this file
  * creates the file {@code probe}, which a running writer deletes.
  * <p>
- * Without a lock, a writer that is suspended is replaced. Its storage then refuses its
- * writes, and its node is stopped, so that it answers no reads with old data.
+ * Without a lock, a writer that is suspended is replaced. A write that it has begun no
+ * longer reaches the log, its storage refuses further ones, and its node is stopped, so
+ * that it answers no reads with old data.
  */
 final class WriterClaim implements AutoCloseable {
 
@@ -57,18 +59,31 @@ final class WriterClaim implements AutoCloseable {
 	 * @param timeout how long to wait for an answer
 	 * @throws StorageUnavailableException if another process writes
 	 */
-	static WriterClaim take(Path directory, Duration timeout, Supplier<StorageFactory> storage) {
+	static WriterClaim take(Path directory, Duration timeout, Supplier<FileStorageFactory> storage) {
 		if (isAnswered(directory, timeout)) {
 			throw new StorageUnavailableException("Another process writes the log in " + directory, null);
 		}
-		WriterClaim claim = new WriterClaim(directory, storage.get());
+		FileStorageFactory opened = storage.get();
+		// Before the token is replaced, so that it is repeated after a crash.
 		if (mayHaveWriter(directory)) {
-			logger.warn("This instance writes the log in {} instead of one that does not answer. If that one is"
-					+ " suspended, this file system does not share locks: kill it, as it may damage the log when it"
-					+ " continues", directory);
+			shutOutWriter(directory, opened);
 		}
+		WriterClaim claim = new WriterClaim(directory, opened);
 		claim.announce();
 		return claim;
+	}
+
+	private static void shutOutWriter(Path directory, FileStorageFactory storage) {
+		logger.warn("This instance writes the log in {} instead of one that does not answer, and first copies the end"
+				+ " of the log to shut that one out. If it is only suspended, this file system does not share locks,"
+				+ " and writes can be lost: kill it, and use a local disk or a named volume", directory);
+		try {
+			storage.shutOutEarlierOwner();
+		}
+		catch (RuntimeException ex) {
+			storage.close();
+			throw ex;
+		}
 	}
 
 	private static boolean isAnswered(Path directory, Duration timeout) {

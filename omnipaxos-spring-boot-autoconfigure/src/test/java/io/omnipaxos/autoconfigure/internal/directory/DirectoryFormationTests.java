@@ -240,14 +240,23 @@ class DirectoryFormationTests {
 	/** Its next write may be under way, and would overwrite those of its successor. */
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void aWriterThatMayOnlyBeSuspendedIsReplacedWithAWarning(CapturedOutput output) throws IOException {
-		new SharedDirectory(this.path, "shop", Duration.ZERO).claim().close();
+	void onlyAWriterThatMayBeSuspendedIsShutOut(CapturedOutput output) throws IOException {
+		SharedDirectory directory = new SharedDirectory(this.path, "shop", Duration.ZERO);
+		try (WriterClaim first = directory.claim()) {
+			first.storage().open("words");
+		}
+		Path segment = this.path.resolve("log/log-1/segment-0000000001");
+		Path held = Files.createLink(this.path.resolve("held"), segment);
+
+		directory.claim().close();
+		assertThat(Files.isSameFile(segment, held)).isTrue();
 		assertThat(output).doesNotContain(this.path + " instead of");
 
-		Path other = Files.createDirectory(this.path.resolve("other"));
-		Files.writeString(other.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
-		new SharedDirectory(other, "shop", Duration.ZERO).claim().close();
-		assertThat(output).contains(other + " instead of", "may damage the log");
+		Files.writeString(this.path.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
+		directory.claim().close();
+		assertThat(Files.isSameFile(segment, held)).isFalse();
+		assertThat(segment).hasSameBinaryContentAs(held);
+		assertThat(output).contains(this.path + " instead of", "does not share locks");
 	}
 
 	@Test

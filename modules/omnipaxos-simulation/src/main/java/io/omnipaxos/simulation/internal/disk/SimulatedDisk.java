@@ -210,7 +210,8 @@ public final class SimulatedDisk extends FileSystem {
 			// deleted
 			// before an entry is refused for lack of space.
 			Object beside = this.root.entries().get(path.toAbsolutePath().getName(0).toString());
-			long prepared = (beside instanceof Directory used) ? used.room((name) -> name.endsWith(".new")) : 0;
+			long prepared = (beside instanceof Directory used)
+					? used.room((name) -> name.endsWith(".new") && !name.startsWith("snapshot")) : 0;
 			this.full |= left() < LEAST_ROOM - prepared;
 			throw new FileSystemException(path.toString(), null, "No space left on device");
 		}
