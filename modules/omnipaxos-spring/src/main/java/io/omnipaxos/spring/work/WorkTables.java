@@ -78,6 +78,12 @@ final class WorkTables {
 
 	private final String cluster;
 
+	/**
+	 * Name under which this cluster finds the steps that it may delete. A local cluster
+	 * does not know the workflows of a deployed one, and would take them for ended.
+	 */
+	private final String stepOwner;
+
 	private final String process;
 
 	/**
@@ -102,6 +108,8 @@ final class WorkTables {
 		this.joining = new TransactionTemplate(manager);
 		this.joining.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
 		this.cluster = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
+		// No encoded name has a colon.
+		this.stepOwner = local ? "local:" + this.cluster : this.cluster;
 		String mark = local ? LOCAL : "";
 		this.process = mark + UUID.randomUUID().toString().substring(mark.length());
 		this.relayed = mark + "%";
@@ -249,7 +257,7 @@ final class WorkTables {
 		try {
 			this.jdbc.update(
 					"INSERT INTO omnipaxos_work_step (step_key, cluster_name, work_id, created_at) VALUES (?, ?, ?, ?)",
-					key, this.cluster, URLEncoder.encode(id, StandardCharsets.UTF_8), System.currentTimeMillis());
+					key, this.stepOwner, URLEncoder.encode(id, StandardCharsets.UTF_8), System.currentTimeMillis());
 			result = step.call();
 			// Also without a result: it fails if the database has aborted the
 			// transaction.
@@ -287,7 +295,7 @@ final class WorkTables {
 				"SELECT step_key, work_id FROM omnipaxos_work_step WHERE cluster_name = ? AND created_at < ?",
 				(RowCallbackHandler) (row) -> steps.put(row.getString(1),
 						URLDecoder.decode(row.getString(2), StandardCharsets.UTF_8)),
-				this.cluster, before));
+				this.stepOwner, before));
 		return steps;
 	}
 

@@ -294,6 +294,26 @@ class SpringTransactionsTests {
 		});
 	}
 
+	/** A cluster takes the workflows that it does not know for ended. */
+	@Test
+	void aLocalAndADeployedClusterOnlyDeleteTheirOwnSteps() throws Exception {
+		for (boolean local : new boolean[] { true, false }) {
+			WorkTables own = WorkTables.of(this.manager, "shop", local);
+			WorkTables other = WorkTables.of(this.manager, "shop", !local);
+			String key = UUID.randomUUID().toString();
+			other.once("unfinished", key, () -> "1");
+			own.once("forgotten", UUID.randomUUID().toString(), () -> "1");
+			this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0");
+
+			new StartRelay(own, this.runner).removeOldSteps();
+
+			assertThat(this.jdbc.queryForList("SELECT work_id FROM omnipaxos_work_step", String.class))
+				.containsExactly("unfinished");
+			assertThat(own.once("unfinished", key, () -> "2")).as("after a move to the other mode").isEqualTo("1");
+			other.removeSteps(List.of(key));
+		}
+	}
+
 	@Test
 	void startsOfARemovedMethodDoNotHoldBackLaterOnes() {
 		this.transactions.executeWithoutResult((status) -> {
