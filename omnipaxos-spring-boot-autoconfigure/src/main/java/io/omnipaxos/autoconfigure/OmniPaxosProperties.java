@@ -303,8 +303,9 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 		/**
 		 * Logs in memory.
 		 *
-		 * @param maxSize Maximum size of all logs in memory. Beyond it, writes wait for a
-		 * snapshot or trim. By default, a third of the heap.
+		 * @param maxSize Maximum size of all logs in memory. When the leader reaches it,
+		 * writes wait for a snapshot or trim. Other nodes may exceed it. By default, a
+		 * third of the heap.
 		 */
 		public record Memory(@Nullable DataSize maxSize) {
 
