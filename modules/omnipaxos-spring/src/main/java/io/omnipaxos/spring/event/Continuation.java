@@ -70,14 +70,15 @@ record Continuation(Source source, String identity, long length, long restored) 
 	}
 
 	/**
-	 * Names this log, so that a further restore is noticed. A table without histories may
-	 * lack the column, and a {@linkplain Position#isReset reset} has none.
+	 * Names this log and its last entry, so that a further restore or loss is noticed. A
+	 * table without histories may lack the column, and a {@linkplain Position#isReset
+	 * reset} has none.
 	 */
 	private String history(Position found, long index) {
 		if (found.history() == null) {
 			return "";
 		}
-		Position moved = found.movedTo(index, this.identity, "", this.source.owner());
+		Position moved = found.movedToCopy(index, this.source.place(index), this.source.owner());
 		return ", history = " + ((index == 0) ? "NULL" : quoted(Objects.requireNonNull(moved.history())));
 	}
 

@@ -42,7 +42,10 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 		return new Position(this.key, index, "%s %s %s %s".formatted(index, known(log), known(entry), owner));
 	}
 
-	/** Returns the position after a copy, which may be long after the last event. */
+	/**
+	 * Returns the position after a copy or a skip, which may be long after the last
+	 * event.
+	 */
 	Position movedToCopy(long index, LogPlace place, String owner) {
 		return movedTo(index, place.log(), place.entry().replaceFirst(NUMBER, OF_COPY + "$1"), owner);
 	}
@@ -94,12 +97,16 @@ record Position(String key, @Nullable Long next, @Nullable String history) {
 	/**
 	 * Returns the index up to which its entry or event must be the last one. For a copy,
 	 * that includes the commands without events: if the log loses them, the tables lack
-	 * the events that take their places.
+	 * the events that take their places. An operator may have lowered the index to before
+	 * the entry.
 	 */
 	long afterEntry() {
 		String digits = entry().replaceFirst("-.*", "");
-		boolean ofCopy = entry().startsWith(digits + OF_COPY);
-		return (digits.matches("[0-9]{1,18}") && !ofCopy) ? Long.parseLong(digits) + 1 : index();
+		if (!digits.matches("[0-9]{1,18}")) {
+			return index();
+		}
+		long after = Long.parseLong(digits) + 1;
+		return entry().startsWith(digits + OF_COPY) ? Math.max(after, index()) : after;
 	}
 
 	/**

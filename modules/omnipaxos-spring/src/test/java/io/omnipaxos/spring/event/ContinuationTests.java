@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.event;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
+import io.omnipaxos.spring.event.Seats.Paid;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
 import io.omnipaxos.spring.internal.EmptyStartGuard.Origin;
 import io.omnipaxos.storage.file.FileStorageFactory;
@@ -138,7 +140,7 @@ class ContinuationTests {
 	@Test
 	void aProjectionThatIsAheadOfTheRemainingNodeStopsUnderTheNewName() throws Exception {
 		run("old", "shop", Bookings.class, (application) -> book(application, "A1", "A1"));
-		FileSystemUtils.copyRecursively(this.directory.resolve("old"), this.directory.resolve("behind"));
+		copy("old", "behind");
 		run("old", "shop", Bookings.class, (application) -> book(application, "A2", "A1", "A2"));
 		tool("alone", place("behind"), "second");
 
@@ -269,6 +271,49 @@ class ContinuationTests {
 		});
 	}
 
+	@Test
+	void aProjectionWaitsAgainIfTheLogLosesWhatItHasSkipped() throws IOException {
+		loseAnEvent();
+		copy("kept", "behind");
+		run("kept", "shop", Nothing.class,
+				(application) -> assertThat(application.seats().submit(new Paid("B1"))).succeedsWithin(PATIENCE));
+		run("kept", "shop", Bookings.class, (application) -> followAdvice(application.seats().log()));
+		run("behind", "shop", Nothing.class, (application) -> List.of("C1", "C2", "C3", "C4", "C5")
+			.forEach((seat) -> book(application, seat, "A1", "A2")));
+
+		run("behind", "shop", Bookings.class, (application) -> {
+			followAdvice(application.seats().log(), "another entry there");
+			awaitRows("A1", "A2");
+		});
+	}
+
+	/** The statement has the index twice. */
+	@ParameterizedTest
+	@ValueSource(strings = { "(SET next_index = )\\d+", "(SET next_index = |history = ')\\d+" })
+	void anOperatorWhoLowersTheIndexOfTheStatementSkipsNoEvent(String index) throws IOException {
+		long length = loseAnEvent();
+
+		run("kept", "shop", Bookings.class, (application) -> {
+			this.tables.update(advice(application.seats().log(), "").replaceAll(index, "$1" + length));
+			awaitRows("A1", "A2", "B1");
+		});
+	}
+
+	/** Returns the length of the log "kept" before B1 has taken the place of A2. */
+	private long loseAnEvent() throws IOException {
+		run("old", "shop", Bookings.class, (application) -> book(application, "A1", "A1"));
+		long length = nextIndex();
+		copy("old", "kept");
+		run("old", "shop", Bookings.class, (application) -> book(application, "A2", "A1", "A2"));
+		run("kept", "shop", Nothing.class, (application) -> book(application, "B1", "A1", "A2"));
+		return length;
+	}
+
+	/** A copy that is started later is like a node that continues alone. */
+	private void copy(String from, String to) throws IOException {
+		FileSystemUtils.copyRecursively(this.directory.resolve(from), this.directory.resolve(to));
+	}
+
 	/** Has the effect of as many new instances as the table can hold. */
 	private void fillSessionTable(String folder, String cluster) {
 		try (StorageFactory files = new FileStorageFactory(this.directory.resolve(folder), cluster, NODE);
@@ -298,12 +343,16 @@ class ContinuationTests {
 
 	/** Runs the first statement after some words. */
 	private String followAdvice(ReplicatedLog<?> log, String words) {
-		Pattern advice = Pattern.compile(words + ".*?" + STATEMENT);
-		String statement = await().atMost(PATIENCE)
-			.until(() -> advice.matcher(log.subscriptions().toString()), Matcher::find)
-			.group(1);
+		String statement = advice(log, words);
 		assertThat(this.tables.update(statement)).isOne();
 		return statement;
+	}
+
+	private static String advice(ReplicatedLog<?> log, String words) {
+		Pattern advice = Pattern.compile(words + ".*?" + STATEMENT);
+		return await().atMost(PATIENCE)
+			.until(() -> advice.matcher(log.subscriptions().toString()), Matcher::find)
+			.group(1);
 	}
 
 	private void book(ProjectingApplication application, String seat, String... rows) {
