@@ -12,6 +12,7 @@ import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.spring.internal.EmptyStartGuard.Origin;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,10 +49,11 @@ final class Origins {
 		}
 		boolean inMemory = OWN_STORAGE.contains(formation.mode())
 				&& storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
+		boolean inDatabase = formation.mode() == ClusterMode.DATABASE || storage instanceof JdbcStorageFactory;
 		String where = "started in %s, with its data %s".formatted(Path.of("").toAbsolutePath(),
 				formation.safety(storage).place());
 		return new Origin(SingletonSupplier.of(() -> "on %s, %s".formatted(hostName(), where))::obtain, inMemory,
-				surroundings == Surroundings.CONTAINER, Boolean.TRUE.equals(acceptsEmptyStart));
+				inDatabase || surroundings == Surroundings.CONTAINER, Boolean.TRUE.equals(acceptsEmptyStart));
 	}
 
 	private static String hostName() {

@@ -116,7 +116,7 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 		if (origin.inMemory()) {
 			return origin.acceptsEmptyStart() ? Sign.NONE : earlierCluster(found);
 		}
-		boolean deletedOnPurpose = !origin.inContainer() && place.equals(PositionTable.stored(origin.place().get()));
+		boolean deletedOnPurpose = !origin.isAmbiguous() && place.equals(PositionTable.stored(origin.place().get()));
 		return deletedOnPurpose ? Sign.NONE : otherCluster(found, place);
 	}
 

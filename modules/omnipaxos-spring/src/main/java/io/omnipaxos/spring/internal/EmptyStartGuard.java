@@ -128,11 +128,11 @@ public final class EmptyStartGuard {
 	 * are not in memory start empty in the same place, their files were deleted on
 	 * purpose
 	 * @param inMemory whether the logs are lost when all nodes stop
-	 * @param inContainer whether the place may be empty by accident all the same: a pod
-	 * keeps its name and paths without its volume
+	 * @param isAmbiguous whether the place may be empty by accident all the same: a pod
+	 * keeps its name and paths without its volume, and no place says which database
 	 * @param acceptsEmptyStart whether logs in memory may start empty in any case
 	 */
-	public record Origin(Supplier<String> place, boolean inMemory, boolean inContainer, boolean acceptsEmptyStart) {
+	public record Origin(Supplier<String> place, boolean inMemory, boolean isAmbiguous, boolean acceptsEmptyStart) {
 
 		/** The place of every test. Its rows are not worth keeping. */
 		public static final String IN_TEST = "in a test";
