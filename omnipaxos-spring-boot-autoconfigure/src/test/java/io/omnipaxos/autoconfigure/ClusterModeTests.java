@@ -218,6 +218,14 @@ class ClusterModeTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void warnsOfADatabaseInMemoryAndOfAnApplicationWithoutAName(CapturedOutput output) {
+		Consumer<GenericApplicationContext> noName = TestPropertyValues.of("spring.application.name=")::applyTo;
+		assertThat(outsideOfTheTest("cluster.discovery=database", noName)).isEqualTo("random omnipaxos LocalLogs");
+		assertThat(output).contains("each instance is a separate cluster", "This application has no name");
+	}
+
+	@Test
 	void aConfigOfTheApplicationReplacesTheNodeId() {
 		Consumer<GenericApplicationContext> config = (context) -> context.registerBean(OmniPaxosConfig.class,
 				() -> new OmniPaxosConfig(ClusterConfig.of(1, 7), ServerConfig.of(new NodeId(7))));

@@ -102,7 +102,7 @@ final class DatabaseFormation implements ClusterFormation {
 	public DataSafety safety(StorageFactory storage) {
 		if (this.embedded) {
 			return new DataSafety("in a database in memory, which other processes don't share",
-					"until this process ends. For a cluster, set 'spring.datasource.url' to a database server", null);
+					"until this process ends", null);
 		}
 		return new DataSafety("in the tables omnipaxos_shared_* of the database",
 				"a crash of all instances, and is as durable as the database: a fail-over to an asynchronous standby"
@@ -113,7 +113,11 @@ final class DatabaseFormation implements ClusterFormation {
 	@Override
 	public void customize(OmniPaxosNode.Builder builder) {
 		this.transport.configure(builder);
-		if (this.weakness != null) {
+		if (this.embedded) {
+			logger.warn("The database is in the memory of this process: each instance is a separate cluster, and loses"
+					+ " its data when it stops. Outside of tests, set 'spring.datasource.url' to a database server");
+		}
+		else if (this.weakness != null) {
 			logger.warn("Confirmed writes may be lost in a crash of the database: {}", this.weakness);
 		}
 	}

@@ -2,6 +2,9 @@ package io.omnipaxos.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -55,6 +58,8 @@ import io.omnipaxos.node.Transport;
 @ImportRuntimeHints(JdbcStorageRuntimeHints.class)
 public final class OmniPaxosDatabaseAutoConfiguration {
 
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosDatabaseAutoConfiguration.class);
+
 	@Bean
 	static H2RecoveryPostProcessor omniPaxosH2RecoveryPostProcessor(ListableBeanFactory beans) {
 		return new H2RecoveryPostProcessor(beans);
@@ -81,8 +86,14 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 	 */
 	private static void checkName(String name, OmniPaxosProperties properties, Environment environment) {
 		String application = environment.getProperty("spring.application.name", "");
-		if (!environment.containsProperty("omnipaxos.cluster.name") && !application.isBlank()
-				&& !application.equals(name) && name.equals(properties.cluster().name())) {
+		if (environment.containsProperty("omnipaxos.cluster.name")) {
+			return;
+		}
+		if (application.isBlank()) {
+			logger.warn("This application has no name, so it shares its logs with every other one on this database"
+					+ " that has none. If there is one, set 'spring.application.name' before its first start");
+		}
+		else if (!application.equals(name) && name.equals(properties.cluster().name())) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
 					("must be set, because the name of the application, '%s', has no ASCII letter or digit. Choose one"
 							+ " that no other application on this database has")
