@@ -481,7 +481,7 @@ public final class OmniPaxos {
 	 */
 	public void reconnected(NodeId peer) {
 		this.callOrder.input();
-		this.lasting.branch().warn(peer);
+		this.lasting.branch().connected(peer);
 		this.epoch.peers().hasConnection(peer, true);
 		this.epoch.heartbeats().election().reconnected(peer);
 		this.epoch.sequencePaxos().role().reconnected(peer);
@@ -495,6 +495,7 @@ public final class OmniPaxos {
 	 */
 	public void disconnected(NodeId peer) {
 		this.callOrder.input();
+		this.lasting.branch().disconnected(peer);
 		this.epoch.peers().hasConnection(peer, false);
 		this.epoch.heartbeats().election().disconnected(peer);
 	}

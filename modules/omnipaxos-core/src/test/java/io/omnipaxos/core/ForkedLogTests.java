@@ -42,6 +42,8 @@ class ForkedLogTests {
 
 	private static final ClusterConfig FIRST = ClusterConfig.of(1, 1, 2, 3);
 
+	private static final int ROUND = 5;
+
 	/** Enough for an election, and for some resend timeouts. */
 	private static final int TICKS = 100;
 
@@ -134,6 +136,31 @@ class ForkedLogTests {
 		run(1, 4);
 
 		assertThat(this.stopped).containsExactly(4L);
+	}
+
+	@Test
+	void aLostWarningIsRepeatedToANodeThatSaysNothing() {
+		decideWithoutNode1("x");
+		continueAlone(1, 3);
+		core(1).reconnected(new NodeId(4));
+		run(1);
+		this.lost = (one) -> one.from().value() == 4;
+
+		run(1, 4);
+
+		assertThat(this.stopped).containsExactly(4L);
+	}
+
+	@Test
+	void onlyALogWithAForkWarnsAndOnlyWhileANodeIsConnected() {
+		core(1).reconnected(new NodeId(5));
+		assertThat(sentInARound(1, 5)).isEmpty();
+		continueAlone(1, 3);
+		assertThat(sentInARound(1, 5)).hasSize(1);
+
+		core(1).disconnected(new NodeId(5));
+
+		assertThat(sentInARound(1, 5)).isEmpty();
 	}
 
 	@Test
@@ -288,6 +315,14 @@ class ForkedLogTests {
 		assertThat(List.of(core(2), core(5))).allMatch((core) -> core.status().configurationId() == 6);
 	}
 
+	private List<Envelope> sentInARound(long from, long to) {
+		this.inFlight.clear();
+		for (int tick = 0; tick < ROUND; tick++) {
+			node(from).tick();
+		}
+		return this.inFlight.stream().filter((one) -> one.to().value() == to).toList();
+	}
+
 	private void apply(Afterwards afterwards) {
 		if (afterwards == Afterwards.SNAPSHOT) {
 			core(1).snapshot(null, true);
@@ -376,7 +411,7 @@ class ForkedLogTests {
 
 		void restart() {
 			ServerConfig server = ServerConfig.of(new NodeId(this.pid))
-				.withElectionTickTimeout(5)
+				.withElectionTickTimeout(ROUND)
 				.withResendMessageTickTimeout(10)
 				.withLimits(LIMITS);
 			this.core = new OmniPaxos(FIRST, server, this.storage, new JoiningFolder());

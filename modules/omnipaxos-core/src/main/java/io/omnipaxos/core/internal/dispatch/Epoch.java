@@ -193,6 +193,9 @@ public final class Epoch {
 		this.nonMembers.tick();
 		this.sameLog.tick();
 		this.sequencePaxos.role().tick();
+		if (this.heartbeats.ticksLeft() == 1) {
+			this.branch.warnAgain();
+		}
 		this.heartbeats.tick();
 	}
 

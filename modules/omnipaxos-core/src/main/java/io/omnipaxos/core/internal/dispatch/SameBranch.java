@@ -1,6 +1,8 @@
 package io.omnipaxos.core.internal.dispatch;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.LogDivergedException;
@@ -21,6 +23,8 @@ public final class SameBranch {
 
 	private final LocalReplica local;
 
+	private final Set<NodeId> connected = new TreeSet<>();
+
 	/**
 	 * The forks of the node that has sent the last decided entries. These may end between
 	 * the beginning of a fork and its stop-sign.
@@ -32,6 +36,21 @@ public final class SameBranch {
 
 	public SameBranch(LocalReplica local) {
 		this.local = local;
+	}
+
+	/** Warns a node now, and in each heartbeat round. */
+	public void connected(NodeId node) {
+		this.connected.add(node);
+		warn(node);
+	}
+
+	public void disconnected(NodeId node) {
+		this.connected.remove(node);
+	}
+
+	/** A warning may be lost, and a node of another branch has no reason to ask. */
+	void warnAgain() {
+		this.connected.forEach(this::warn);
 	}
 
 	/** Tells a node the forks of this log, if it has any. */
