@@ -83,6 +83,33 @@ class LoneNodeTests {
 		await().until(() -> node(AHEAD).failure(TEXTS.name()), LogDivergedException.class::isInstance);
 	}
 
+	@Test
+	void aNodeWhoseLogsHaveStoppedCannotContinue() {
+		loseMajorityWithout(VOTER);
+		await().until(node(AHEAD)::canContinueAlone);
+
+		node(AHEAD).stop(Duration.ZERO);
+
+		await().until(() -> !node(AHEAD).canContinueAlone());
+	}
+
+	@Test
+	void aNodeThatHasDivergedDoesNotContinue() {
+		OmniPaxosNode node = diverged();
+
+		assertThat(node.canContinueAlone()).isFalse();
+		assertThatThrownBy(() -> resultOf(node.continueAlone())).rootCause()
+			.hasMessageContaining("The logs of this node have stopped");
+	}
+
+	@Test
+	void aNodeThatHasDivergedTellsCallersThatInsteadOfItsLackOfAQuorum() {
+		ReplicatedLog<String> log = diverged().log(TEXTS);
+
+		assertThatThrownBy(() -> resultOf(log.append("late"))).hasRootCauseInstanceOf(LogDivergedException.class);
+		assertThatThrownBy(() -> resultOf(log.readBarrier())).hasRootCauseInstanceOf(LogDivergedException.class);
+	}
+
 	/** A log also hears no majority for a moment after its voters have changed. */
 	@Test
 	void aLogIsNotTakenFromVotersThatAnswer() {
@@ -121,6 +148,29 @@ class LoneNodeTests {
 
 		await().until(() -> !node(VOTER).transport().connections().containsKey(AHEAD));
 		assertThat(node(VOTER).transport().connections()).containsOnlyKeys(new NodeId(1), new NodeId(2));
+	}
+
+	/** Returns a node that refused requests for lack of a quorum before it diverged. */
+	private OmniPaxosNode diverged() {
+		this.cluster.building(OmniPaxosNode.Builder::refuseWithoutQuorum);
+		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		OmniPaxosNode node = node(new NodeId(1));
+		awaitWrite(this.cluster.log(VOTER));
+		this.cluster.leader();
+		this.cluster.network().isolate(VOTER);
+		awaitWrite(node.log(TEXTS));
+		node(new NodeId(2)).stop(Duration.ZERO);
+		await().untilAsserted(() -> assertThat(node.log(TEXTS).readBarrier()).isCompletedExceptionally());
+		await().until(node(VOTER)::canContinueAlone);
+		resultOf(node(VOTER).continueAlone());
+		this.cluster.network().healAll();
+		await().until(() -> node.failure(TEXTS.name()), LogDivergedException.class::isInstance);
+		return node;
+	}
+
+	/** A node refuses requests until it has reached the others. */
+	private static void awaitWrite(ReplicatedLog<String> log) {
+		await().untilAsserted(() -> resultOf(log.append("written")));
 	}
 
 	private void loseMajorityWithout(NodeId behind) {

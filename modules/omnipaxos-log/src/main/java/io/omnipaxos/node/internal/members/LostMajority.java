@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
+import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -44,6 +45,9 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 		if (this.context.replicas().isEmpty()) {
 			return "This node has no log";
 		}
+		if (hasStopped()) {
+			return "The logs of this node have stopped. Its health says why";
+		}
 		if (!this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
 			return "The logs of this cluster are not in memory, so the other nodes may return with theirs. If these are"
 					+ " lost, stop this node, and run the command 'alone' of the storage tool";
@@ -70,6 +74,13 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 		return ahead.isEmpty() ? null
 				: "%s has more entries than this node, or has continued without it. Let that one continue"
 					.formatted(this.context.names(ahead).get(0));
+	}
+
+	/** Once a log has diverged, the next tick stops the others. */
+	private boolean hasStopped() {
+		List<ReplicaView> logs = this.context.replicas().stream().map(Replica::view).toList();
+		return logs.stream().allMatch(ReplicaView::isStopped)
+				|| logs.stream().anyMatch((log) -> log.failure() instanceof LogDivergedException);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.WritesRefusedException;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ public final class RequestGate {
 
 	private volatile @Nullable String objection;
 
+	private volatile @Nullable ReplicaView view;
+
 	/**
 	 * Creates a gate.
 	 * @param log name of the log
@@ -53,6 +56,7 @@ public final class RequestGate {
 	}
 
 	void starting(Replica replica) {
+		this.view = replica.view();
 		replica.appends().guardWith(this.barrier);
 		tick(replica.view().status());
 	}
@@ -73,8 +77,14 @@ public final class RequestGate {
 
 	/** Returns why a caller that reads or writes is refused, or {@code null}. */
 	@Nullable AppendRefusedException refusal() {
-		return (!this.needsQuorum || this.silence < this.patience) ? null : new NoQuorumException(
+		return (!this.needsQuorum || this.silence < this.patience || hasFailed()) ? null : new NoQuorumException(
 				"Log %s: this node reaches neither a leader nor a majority of the nodes".formatted(this.log));
+	}
+
+	/** Such a log has no quorum either, but tells its callers the cause. */
+	private boolean hasFailed() {
+		ReplicaView replica = this.view;
+		return replica != null && replica.failure() != null;
 	}
 
 	/** Returns why a caller that writes is refused, or {@code null}. */
