@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.EntryType;
@@ -30,6 +31,8 @@ final class Clients {
 	private final String name;
 
 	private final Map<String, Set<String>> confirmed = new HashMap<>();
+
+	private Predicate<Pod> trusted = (pod) -> true;
 
 	private int entries;
 
@@ -53,13 +56,19 @@ final class Clients {
 		});
 	}
 
+	/** Expects only the entries that are sent to these pods from now on to be kept. */
+	void trust(Predicate<Pod> some) {
+		this.trusted = some;
+	}
+
 	private List<Pod> serving(EntryType<String> log) {
 		return this.pods.serving().stream().filter((pod) -> pod.template().release().logs().contains(log)).toList();
 	}
 
-	private boolean append(Pod pod, EntryType<String> log) {
+	/** Returns whether the pod has confirmed a new entry. */
+	boolean append(Pod pod, EntryType<String> log) {
 		String text = this.name + ++this.entries;
-		Set<String> answers = confirmed(log);
+		Set<String> answers = this.trusted.test(pod) ? confirmed(log) : new HashSet<>();
 		try {
 			Objects.requireNonNull(pod.node()).log(log).append(text).get(2, TimeUnit.SECONDS);
 			return answers.add(text);

@@ -23,6 +23,15 @@ class PodLivesTests {
 		live(true);
 	}
 
+	@Test
+	void allFollowAnInstanceThatHasContinuedAlone() {
+		Seeds.live(3, (seed) -> {
+			LoneLife life = new LoneLife(seed);
+			String problem = life.live();
+			assertThat(problem).as("seed %d:\n%s", seed, String.join("\n", life.chronicle())).isNull();
+		});
+	}
+
 	private static void live(boolean onDisks) {
 		Seeds.live(2, (seed) -> {
 			PodLife life = new PodLife(seed, onDisks);
