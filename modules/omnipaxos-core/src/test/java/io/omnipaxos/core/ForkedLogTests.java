@@ -253,6 +253,20 @@ class ForkedLogTests {
 		assertThat(this.stopped).containsExactly(2L);
 	}
 
+	/** Otherwise each of them could stop for another log, and no copy would be left. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	void ofTwoBranchesOfTheSameTimeTheSameOneStopsInLogsOfAnyLength(int length) {
+		append(1, "x".repeat(length).split(""));
+		run(1, 2, 3);
+		core(1).continueAlone(members(3, 1), this.millis, Set.of(new NodeId(2)));
+		core(2).continueAlone(members(3, 2), this.millis, Set.of(new NodeId(1)));
+
+		run(1, 2);
+
+		assertThat(this.stopped).containsExactly(2L);
+	}
+
 	@Test
 	void aVoterFollowsANodeWithoutAVoteThatHasContinued() {
 		core(4).continueAlone(members(3, 4), this.millis, Set.of());

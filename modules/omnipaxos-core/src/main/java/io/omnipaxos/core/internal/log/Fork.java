@@ -29,10 +29,11 @@ public record Fork(ProposalId id) {
 	/** Returns the fork of a log that a node continues now. */
 	public static Fork of(NodeId self, ReplicaLog log, long millis) {
 		long earliest = Math.max(latest(in(log.sessions())) + 1, log.sessions().firstSessionOfOthers());
-		ProposalId own = new ProposalId(self, Math.max(millis, earliest), log.decided() + 1);
-		long digest = Lineage.identityOf(new Entry.Command(own, Payload.EMPTY));
-		return new Fork(
-				new ProposalId(new NodeId(FIRST_NODE + (digest >>> (Long.SIZE - BITS))), own.session(), own.seq()));
+		long time = Math.max(millis, earliest);
+		// Without the index: forks of the same time need the same order in all logs.
+		long digest = Lineage.identityOf(new Entry.Command(new ProposalId(self, time, 1), Payload.EMPTY));
+		NodeId own = new NodeId(FIRST_NODE + (digest >>> (Long.SIZE - BITS)));
+		return new Fork(new ProposalId(own, time, log.decided() + 1));
 	}
 
 	/** Returns the forks in a table. Usually one comparison shows that there is none. */
