@@ -176,6 +176,45 @@ class DroppedLogTests extends DroppedLogFixture {
 		await().until(node(7)::acceptEmptyStart, List::isEmpty);
 	}
 
+	/** The dropped log keeps its majority, as this node is its only voter. */
+	@Test
+	void theLastNodeOfADroppedLogContinuesAloneWhenTheOtherVotersAreLost() {
+		rollBackToOneNode();
+		kill(4, 5);
+		await().until(node(3)::canContinueAlone);
+
+		resultOf(node(3).continueAlone());
+
+		write(3, TEXTS);
+		assertKept(3);
+	}
+
+	/** Health advises it on both sides, on node 3 only for the dropped log. */
+	@Test
+	void oneSideSurvivesIfBothVotersOfADroppedLogContinueAlone() {
+		this.replaceAfter = Duration.ofHours(1);
+		start(WITH, 1, 2, 3);
+		LongStream.of(1, 2, 3).forEach((pid) -> write(pid, WISHES));
+		start(WITHOUT, 4);
+		write(4, TEXTS);
+		leave(1);
+		LongStream.of(2, 3).forEach((pid) -> awaitVoters(pid, WISHES, 2, 3));
+		LongStream.of(2, 3).forEach((pid) -> awaitVoters(pid, TEXTS, 2, 3, 4));
+		this.cluster.network().isolate(new NodeId(2));
+		write(3, TEXTS);
+		List.of(TEXTS, WISHES).forEach((log) -> awaitNoMajority(2, log));
+		for (long pid : List.of(2L, 3L)) {
+			await().until(node(pid)::canContinueAlone);
+			resultOf(node(pid).continueAlone());
+		}
+
+		this.cluster.network().healAll();
+
+		await().until(() -> node(3).failure(TEXTS.name()) != null && node(3).failure(WISHES.name()) != null);
+		write(2, TEXTS);
+		assertKept(2);
+	}
+
 	@Test
 	void aNodeThatContinuesAloneStartsNoMissingLog() {
 		rollBackToOneNode();
@@ -221,6 +260,11 @@ class DroppedLogTests extends DroppedLogFixture {
 
 		assertThatThrownBy(() -> resultOf(node(4).continueAlone())).rootCause()
 			.hasMessageContaining("This node has no entries");
+	}
+
+	private void awaitNoMajority(long pid, EntryType<String> log) {
+		await().until(() -> node(pid).log(log).status().connectivity(),
+				(reached) -> !reached.leader() && !reached.prepareQuorum());
 	}
 
 	private void acceptEmptyStart(long pid) {

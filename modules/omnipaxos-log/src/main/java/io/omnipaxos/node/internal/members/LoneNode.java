@@ -1,5 +1,6 @@
 package io.omnipaxos.node.internal.members;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,14 @@ import io.omnipaxos.node.internal.log.Replica;
  */
 record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext context) {
 
+	/**
+	 * Of two forks, the later one counts. But a node that keeps a majority in some logs
+	 * has no fork there, and stops for any fork that it lacks. Its other logs must not
+	 * stop the node that has made that one, so their forks are dated back. Not further:
+	 * logs forget the oldest forks first.
+	 */
+	private static final Duration YIELDING = Duration.ofDays(1);
+
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {
 		LostMajority loss = new LostMajority(this.self, this.storageId, this.automatic, this.context);
@@ -41,13 +50,14 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			// Logs only compare if their nodes connect, and no discovery finds these.
 			this.context.keep(this.context.voters());
 		}
-		long now = System.currentTimeMillis();
+		List<Replica> deciding = replicas.stream().filter(loss::hasMajority).toList();
+		long time = System.currentTimeMillis() - (deciding.isEmpty() ? 0 : YIELDING.toMillis());
 		for (Replica replica : replicas) {
-			if (loss.hasMajority(replica)) {
+			if (deciding.contains(replica)) {
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
-				replica.command((core) -> core.continueAlone(next, now, this.context.others()));
+				replica.command((core) -> core.continueAlone(next, time, this.context.others()));
 			}
 		}
 		return CompletableFuture.allOf(

@@ -169,14 +169,18 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 	}
 
 	/**
-	 * A log that only some nodes have may lose its majority while the others keep theirs.
+	 * Logs with different voters don't lose their majorities together: a release may have
+	 * dropped one, which then only some nodes have.
 	 */
 	private boolean isStranded(Replica replica) {
 		ReplicaStatus log = replica.view().status();
 		ClusterConfig voters = log.configuration();
 		long connected = voters.nodes().stream().filter(this::isThere).count();
-		return !LogReport.isUntouched(replica) && !hasMajority(replica) && connected < voters.prepareQuorum()
-				&& !voters.isSameAs(this.context.present());
+		return !LogReport.isUntouched(replica) && connected < voters.prepareQuorum()
+				&& this.context.replicas()
+					.stream()
+					.filter((any) -> any.view().status().configuration().isSameAs(voters))
+					.noneMatch(this::hasMajority);
 	}
 
 	/**
