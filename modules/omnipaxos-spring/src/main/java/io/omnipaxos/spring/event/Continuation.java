@@ -124,9 +124,10 @@ record Continuation(Source source, String identity, long length, long restored) 
 					intact ? "" : ". That index may be wrong if this restore replaces an earlier one, or a log that has"
 							+ " started empty or lost entries since the backup");
 		}
-		return ("keep its rows, and skip all events until now: %s. To skip none, use the length that the log had right"
+		return ("keep its rows, and skip all events until now: %s. To skip fewer, use the length that the log had right"
 				+ " after it lost entries: the tool's 'alone' shows it, or the index that the node logged when it"
-				+ " continued alone. It is 0 if the log started empty")
+				+ " continued alone. Writes that were waiting then may be processed twice, or not at all. The length"
+				+ " is 0 if the log started empty")
 			.formatted(statement.apply(this.length));
 	}
 

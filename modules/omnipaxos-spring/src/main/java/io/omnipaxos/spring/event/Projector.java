@@ -222,8 +222,7 @@ final class Projector {
 
 	private String adviceWithoutCopy(Position found, @Nullable String obstacle) {
 		String advice = MISSED.equals(obstacle)
-				? "delete its row '%s' in omnipaxos_projection to continue with the events that are left"
-					.formatted(found.key())
+				? "delete its row to continue with the events that are left: " + Continuation.forgettingOnce(found)
 				: Continuation.of(this.source).from(found, false, found.key());
 		if (!this.methods.canStartOver()) {
 			return "Add a method with @StartOver, or " + advice;

@@ -64,7 +64,7 @@ class ContinuationTests {
 
 	private static final NodeId NODE = new NodeId(1);
 
-	private static final String STATEMENT = "(UPDATE .*? AND next_index = \\d+(?: AND history LIKE '.*?')?|INSERT .*?, \\d+\\))";
+	private static final String STATEMENT = "((?:UPDATE|DELETE) .*? AND next_index = \\d+(?: AND history LIKE '.*?')?|INSERT .*?, \\d+\\))";
 
 	private final DataSource database = ProjectingApplication.database(UUID.randomUUID().toString());
 
@@ -191,6 +191,23 @@ class ContinuationTests {
 		run("new", "renamed", Items.class, (application) -> {
 			followAdvice(application.orders());
 			order(application, "pen", "book", "ink", "pen");
+		});
+	}
+
+	/** All nodes of a database log the same advice. */
+	@Test
+	void theStatementForMissedEventsChangesNothingTheSecondTime() {
+		run("old", "shop", Items.class, (application) -> order(application, "book", "book"));
+		run("old", "shop", Nothing.class, (application) -> {
+			order(application, "gone", "book");
+			assertThat(application.orders().snapshot(true)).succeedsWithin(PATIENCE);
+			order(application, "ink", "book");
+		});
+
+		run("old", "shop", Items.class, (application) -> {
+			String statement = followAdvice(application.orders(), "events that are left");
+			awaitRows("book", "ink");
+			assertThat(this.tables.update(statement)).isZero();
 		});
 	}
 
