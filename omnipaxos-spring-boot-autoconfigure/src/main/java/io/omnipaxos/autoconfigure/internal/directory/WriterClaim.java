@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -47,7 +48,8 @@ final class WriterClaim implements AutoCloseable {
 
 	private volatile @Nullable OmniPaxosNode node;
 
-	private final CountDownLatch closed = new CountDownLatch(1);
+	/** Ends the answers. */
+	private final CountDownLatch silent = new CountDownLatch(1);
 
 	private WriterClaim(Path directory, StorageFactory storage) {
 		this.directory = directory;
@@ -64,26 +66,39 @@ final class WriterClaim implements AutoCloseable {
 			throw new StorageUnavailableException("Another process writes the log in " + directory, null);
 		}
 		FileStorageFactory opened = storage.get();
-		// Before the token is replaced, so that it is repeated after a crash.
-		if (mayHaveWriter(directory)) {
-			shutOutWriter(directory, opened);
-		}
 		WriterClaim claim = new WriterClaim(directory, opened);
+		try {
+			// Otherwise, instances would keep replacing each other during a slow copy.
+			claim.startAnswering();
+			// Before the token is replaced, so that it is repeated after a crash.
+			if (mayHaveWriter(directory)) {
+				shutOutWriter(directory, opened);
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			claim.close();
+			throw ex;
+		}
 		claim.announce();
 		return claim;
 	}
 
 	private static void shutOutWriter(Path directory, FileStorageFactory storage) {
-		logger.warn("This instance writes the log in {} instead of one that does not answer, and first copies the end"
-				+ " of the log to shut that one out. If it is only suspended, this file system does not share locks,"
-				+ " and writes can be lost: kill it, and use a local disk or a named volume", directory);
 		try {
 			storage.shutOutEarlierOwner();
 		}
-		catch (RuntimeException ex) {
-			storage.close();
+		catch (StorageException ex) {
+			if (ex.getCause() instanceof IOException cause) {
+				throw new StorageException(("The previous writer may only be suspended, and the end of the log can't be"
+						+ " copied to shut it out: %s. The copy needs about 64 MB. If no other instance is running or"
+						+ " suspended, you can delete %s instead")
+					.formatted(cause.getMessage(), directory.resolve(WRITER).toAbsolutePath()), ex);
+			}
 			throw ex;
 		}
+		logger.warn("This instance writes the log in {} instead of one that does not answer. That is normal after a"
+				+ " crash of its container or machine. If it is only suspended, this file system does not share locks,"
+				+ " and writes can be lost: kill it, and use a local disk or a named volume", directory);
 	}
 
 	private static boolean isAnswered(Path directory, Duration timeout) {
@@ -118,8 +133,12 @@ final class WriterClaim implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			logger.warn("Can't write {}, so only the file lock keeps out a second writer: {}", file, ex.toString());
-			return;
+			// An earlier token must not be taken for that of a successor.
+			this.silent.countDown();
 		}
+	}
+
+	private void startAnswering() {
 		Thread thread = new Thread(this::answer, "omnipaxos-writer");
 		thread.setDaemon(true);
 		thread.start();
@@ -128,10 +147,10 @@ final class WriterClaim implements AutoCloseable {
 	private void answer() {
 		do {
 			OmniPaxosNode running = this.node;
-			if (!isReplaced()) {
+			if (running == null || !isReplaced()) {
 				delete(this.directory.resolve(PROBE));
 			}
-			else if (running != null) {
+			else {
 				logger.error("Another process has replaced this one as the writer of the log in {}, as its file system"
 						+ " does not share locks. Restart this instance, and keep the directory on a local disk or a"
 						+ " named volume", this.directory);
@@ -145,7 +164,7 @@ final class WriterClaim implements AutoCloseable {
 	private boolean isReplaced() {
 		String found = tokenIn(this.directory);
 		// The next writer may have begun since this one was closed.
-		return WriterToken.isToken(found) && !found.equals(this.token) && this.closed.getCount() > 0;
+		return WriterToken.isToken(found) && !found.equals(this.token) && this.silent.getCount() > 0;
 	}
 
 	private static String tokenIn(Path directory) {
@@ -161,7 +180,7 @@ final class WriterClaim implements AutoCloseable {
 	/** Returns whether to continue. */
 	private boolean pause() {
 		try {
-			return !this.closed.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+			return !this.silent.await(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -192,7 +211,7 @@ final class WriterClaim implements AutoCloseable {
 	/** Has to be called after the node has stopped. */
 	@Override
 	public void close() {
-		this.closed.countDown();
+		this.silent.countDown();
 		if (tokenIn(this.directory).equals(this.token)) {
 			delete(this.directory.resolve(WRITER));
 		}

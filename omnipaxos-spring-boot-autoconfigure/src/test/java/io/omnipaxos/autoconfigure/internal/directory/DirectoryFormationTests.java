@@ -19,6 +19,7 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageIdentityException;
+import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.Appended;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.MemberChange;
@@ -257,6 +258,41 @@ class DirectoryFormationTests {
 		assertThat(Files.isSameFile(segment, held)).isFalse();
 		assertThat(segment).hasSameBinaryContentAs(held);
 		assertThat(output).contains(this.path + " instead of", "does not share locks");
+	}
+
+	/** Where locks don't exclude, each would make the copy of the other fail. */
+	@Test
+	void anInstanceThatCopiesTheLogKeepsOthersOut() throws IOException {
+		Files.writeString(this.path.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
+		FileStorageFactory slow = Mockito
+			.spy(new FileStorageFactory(this.path.resolve("log"), "shop", SharedDirectory.WRITER));
+		Mockito.doAnswer((copy) -> {
+			assertThatExceptionOfType(StorageUnavailableException.class)
+				.isThrownBy(new SharedDirectory(this.path, "shop", PATIENCE)::claim)
+				.withMessageContaining("Another process writes");
+			return copy.callRealMethod();
+		}).when(slow).shutOutEarlierOwner();
+
+		WriterClaim.take(this.path, Duration.ZERO, () -> slow).close();
+
+		Mockito.verify(slow).shutOutEarlierOwner();
+	}
+
+	/** As when a container with a full volume was killed. */
+	@Test
+	void aCopyThatFailsNamesTheWayToStartWithoutIt() throws IOException {
+		SharedDirectory directory = new SharedDirectory(this.path, "shop", Duration.ZERO);
+		try (WriterClaim first = directory.claim()) {
+			first.storage().open("words");
+		}
+		Files.createDirectory(this.path.resolve("log/log-1/segment-0000000002"));
+		Path writer = Files.writeString(this.path.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
+
+		assertThatExceptionOfType(StorageException.class).isThrownBy(directory::claim)
+			.withMessageContaining("delete " + writer);
+
+		Files.delete(writer);
+		directory.claim().close();
 	}
 
 	@Test
