@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.message.NodeMessage.Answer;
 import io.omnipaxos.core.message.NodeMessage.Question;
+import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +149,24 @@ class LoneNodeTests {
 
 		await().until(() -> !node(VOTER).transport().connections().containsKey(AHEAD));
 		assertThat(node(VOTER).transport().connections()).containsOnlyKeys(new NodeId(1), new NodeId(2));
+	}
+
+	/** That branch had changed its members many times, and has ended since. */
+	@Test
+	void aNewNodeFollowsAlthoughItHasFoundTheOtherBranch() {
+		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5)));
+		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
+		this.cluster.kill(new NodeId(1));
+		this.cluster.kill(new NodeId(2));
+		await().until(node(VOTER)::canContinueAlone);
+		resultOf(node(VOTER).continueAlone());
+		NodeId added = new NodeId(6);
+
+		this.cluster.start(added, ClusterConfig.of(100, 1, 2, 3));
+
+		await().until(() -> node(added).configuration().nodes().contains(added));
+		await().until(() -> this.cluster.log(added).readDecidedSuffix(0).toString().contains("first"));
 	}
 
 	/** Returns a node that refused requests for lack of a quorum before it diverged. */

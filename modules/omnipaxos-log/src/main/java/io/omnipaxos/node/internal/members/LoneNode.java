@@ -31,6 +31,12 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 	 */
 	private static final Duration YIELDING = Duration.ofDays(1);
 
+	/**
+	 * Keeps the configuration ID above those that the lost voters have proposed, or reach
+	 * later. A new node that has found them only follows a log with a higher one.
+	 */
+	private static final int LEAP = 1000;
+
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {
 		LostMajority loss = new LostMajority(this.self, this.storageId, this.automatic, this.context);
@@ -65,14 +71,13 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			.thenApply((decided) -> alone);
 	}
 
-	/** Skips an ID: a change to that one may be in a log without being decided. */
 	private ClusterConfig nextConfiguration() {
 		int last = this.context.replicas()
 			.stream()
 			.mapToInt((replica) -> replica.view().status().configuration().configurationId())
 			.max()
 			.orElse(0);
-		return new ClusterConfig(last + 2, List.of(this.self), null);
+		return new ClusterConfig(last + LEAP, List.of(this.self), null);
 	}
 
 }
