@@ -63,12 +63,21 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 				Proposal.make(replica, next, Payload.EMPTY);
 			}
 			else {
-				replica.command((core) -> core.continueAlone(next, time, this.context.others()));
+				fork(replica, next, time);
 			}
 		}
 		return CompletableFuture.allOf(
 				replicas.stream().map((replica) -> replica.reads().readBarrier()).toArray(CompletableFuture<?>[]::new))
 			.thenApply((decided) -> alone);
+	}
+
+	/** Another request may have got there since this one has looked at the log. */
+	private void fork(Replica replica, Membership next, long time) {
+		replica.command((core) -> {
+			if (core.status().configuration().configurationId() < next.configuration().configurationId()) {
+				core.continueAlone(next, time, this.context.others());
+			}
+		});
 	}
 
 	private ClusterConfig nextConfiguration() {
