@@ -114,6 +114,9 @@ class DatabaseModeTests {
 		NodeHealth health = instance.getBean(ProgressWatch.class).health();
 		ReplicatedLog<?> log = seats(instance).log();
 		await().atMost(PATIENCE).until(health::isUp);
+		// A log that has lost all entries is another log, which the projection refuses.
+		assertThat(seats(instance).submit(new Book("2b")).join()).isTrue();
+		this.jdbc.execute("create table standby as select log_id, batch_position from omnipaxos_shared_batch");
 
 		this.jdbc.execute("alter table omnipaxos_shared_batch rename to away");
 		this.jdbc.queryForList("select pg_terminate_backend(pid) from pg_stat_activity"
@@ -124,7 +127,8 @@ class DatabaseModeTests {
 		assertThat(waiting.join()).isTrue();
 		awaitTicket(instance, "1a");
 
-		this.jdbc.execute("delete from omnipaxos_shared_batch where batch_position > 0");
+		this.jdbc.execute(
+				"delete from omnipaxos_shared_batch where (log_id, batch_position) not in (select * from standby)");
 		awaitCode(health, log, HealthCode.HISTORY_LOST);
 		await().until(() -> instance.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
 		instance.close();
