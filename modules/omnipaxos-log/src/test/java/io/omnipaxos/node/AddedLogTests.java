@@ -95,6 +95,15 @@ class AddedLogTests {
 		assertThat(valuesOf(5, ADDED, first + 1)).containsExactly("first");
 	}
 
+	/** Otherwise it would be down, and the other members would never be upgraded. */
+	@Test
+	void aNodeThatWasAddedWithItSaysThatItWaits() {
+		start(5, OLD, ADDED);
+		change(4, MemberChange.adding(5).andRemoving(2));
+
+		await().until(() -> Objects.requireNonNull(this.nodes.get(5L)).isAwaited(ADDED.name()));
+	}
+
 	/** By then, the log has its own leader, and a majority that has to follow. */
 	@Test
 	void membersChangeAfterItHasBegun() {

@@ -112,10 +112,15 @@ public final class MemberChanges {
 		return Collections.min(replicas, LEADING_FIRST);
 	}
 
-	/** Returns whether a log is to begin once all members have it. */
+	/**
+	 * Returns whether a log is to begin once all members have it. A node that an operator
+	 * has added remains a learner there until then, and has copied all logs that exist.
+	 */
 	public boolean isAwaited(Replica replica) {
 		LogReport report = LogReport.of(replica);
-		return (report.waits() && !report.learner() && this.context.first().view().members() != null)
+		Replica first = this.context.first();
+		boolean member = !report.learner() || (this.autopilot == null && !LogReport.of(first).learner());
+		return (report.waits() && member && first.view().members() != null)
 				|| (this.autopilot != null && this.autopilot.isAwaited(replica));
 	}
 
