@@ -46,6 +46,9 @@ public final class EmptyStartGuard {
 	/** A projection reports it if another cluster takes a position later. */
 	private static final Duration WHILE_OWN = Duration.ofDays(1);
 
+	/** The logs of a node that starts become comparable one after the other. */
+	private static final Duration PATIENCE = Duration.ofSeconds(5);
+
 	private final OmniPaxosNode node;
 
 	private final NodeHealth health;
@@ -98,10 +101,19 @@ public final class EmptyStartGuard {
 		}
 	}
 
-	/** Returns whether a log takes writes, after another look at doubtful positions. */
+	/**
+	 * Returns whether a log takes writes, after another look at doubtful positions. Waits
+	 * some seconds if that is not known yet.
+	 */
 	public boolean allowsWrites(ReplicatedLog<?> log) {
 		Checks running = this.checks;
-		return (running != null) ? running.allowsWrites(log) : !this.origin.isChecked();
+		try {
+			return (running != null) ? running.allowsWrites(log) : !this.origin.isChecked();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
 	}
 
 	/**
@@ -169,7 +181,7 @@ public final class EmptyStartGuard {
 		@Override
 		public void run() {
 			boolean all = true;
-			while (equals(EmptyStartGuard.this.checks)) {
+			while (isCurrent()) {
 				try {
 					all = this.wanted.tryAcquire(check(all).toMillis(), TimeUnit.MILLISECONDS);
 					this.wanted.drainPermits();
@@ -182,9 +194,18 @@ public final class EmptyStartGuard {
 			}
 		}
 
-		synchronized boolean allowsWrites(ReplicatedLog<?> log) {
+		synchronized boolean allowsWrites(ReplicatedLog<?> log) throws InterruptedException {
 			check(false);
-			return equals(EmptyStartGuard.this.checks) && this.refusal == null && !this.held.contains(log.name());
+			long end = System.nanoTime() + PATIENCE.toNanos();
+			while (isCurrent() && this.held.contains(log.name()) && System.nanoTime() - end < 0) {
+				wait(WHILE_UNKNOWN.toMillis());
+				check(false);
+			}
+			return isCurrent() && this.refusal == null && !this.held.contains(log.name());
+		}
+
+		private boolean isCurrent() {
+			return equals(EmptyStartGuard.this.checks);
 		}
 
 		/** Returns the time until the next check. */
@@ -194,7 +215,7 @@ public final class EmptyStartGuard {
 			this.findings
 				.replaceAll((position, before) -> (all || before == Sign.UNKNOWN || (!urgent && before != Sign.OWN))
 						? position.check(before) : before);
-			if (equals(EmptyStartGuard.this.checks)) {
+			if (isCurrent()) {
 				apply();
 			}
 			Collection<Finding> found = this.findings.values();
