@@ -77,8 +77,11 @@ final class Operations {
 		logger.warn("{} asked to continue without the data that is missing", who);
 		List<String> logs = this.node.acceptEmptyStart();
 		if (!logs.isEmpty()) {
-			return new WebEndpointResponse<>(
-					new OperationAnswer("The logs %s start empty once all voters have them".formatted(logs), null));
+			return new WebEndpointResponse<>(new OperationAnswer(
+					("The logs %s start empty once all voters have them. If a projection has followed one,"
+							+ " all writes then stop until you send this again")
+						.formatted(logs),
+					null));
 		}
 		try {
 			return (this.guard != null && this.guard.acceptEmptyStart())

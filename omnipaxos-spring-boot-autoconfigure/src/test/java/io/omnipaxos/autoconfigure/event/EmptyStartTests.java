@@ -102,7 +102,8 @@ class EmptyStartTests {
 		book(this.production, "Ann");
 
 		this.production.run((context) -> {
-			assertRefused(context, HealthCode.EMPTY_START, "the row 'bookings'", "{\"acceptEmptyStart\": true}");
+			assertRefused(context, HealthCode.EMPTY_START, "The log rooms has started empty", "the row 'bookings'",
+					"{\"acceptEmptyStart\": true}");
 			assertThat(context.getBean(Hotel.class).locks.tryLock("job", PATIENCE)).failsWithin(PATIENCE);
 			assertThat(guests()).containsExactly("Ann");
 			assertThat(backup(context, "true")).isEqualTo(503);

@@ -163,11 +163,12 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 
 	private Objection earlierCluster(Position found) {
 		return new Objection(new HealthReason(HealthCode.EMPTY_START,
-				("This cluster has started empty, as its logs are in memory, but an earlier cluster of this name had"
-						+ " data: %s. If that cluster still runs, keep it running, as it has the only copy. Stop"
-						+ " the new nodes instead, and correct their 'omnipaxos.cluster.discovery'. If it has ended, and"
-						+ " you continue without its data, %s")
-					.formatted(describe(found), acceptance(found))));
+				("The log %s has started empty, as it is in memory, but an earlier cluster or release had data in it:"
+						+ " %s. If another cluster of this name still runs, keep it running, as it has the only copy."
+						+ " Stop the nodes of this one instead, and correct their 'omnipaxos.cluster.discovery'."
+						+ " Otherwise, don't restart them, as other logs may have data. To continue without what is"
+						+ " lost, %s")
+					.formatted(log().name(), describe(found), acceptance(found))));
 	}
 
 	private Objection otherCluster(Position found, String place) {

@@ -1,5 +1,7 @@
 package io.omnipaxos.spring.event;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,8 @@ class PositionUnavailableException extends RuntimeException {
 	private static final long serialVersionUID = 1L;
 
 	PositionUnavailableException(String message, @Nullable Throwable cause) {
-		super((cause != null) ? message + ": " + cause.getMessage() : message, cause);
+		super((cause != null) ? message + ": " + Objects.requireNonNullElse(cause.getMessage(), cause) : message,
+				cause);
 	}
 
 }
