@@ -133,12 +133,7 @@ class LoneNodeTests {
 	void withFixedIdsTheLostVotersStayPeersLongerThanOtherNodes() {
 		AtomicLong nanosSkipped = new AtomicLong();
 		this.cluster.building((builder) -> builder.peerClock(() -> System.nanoTime() + nanosSkipped.get()));
-		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
-		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
-		this.cluster.kill(new NodeId(1));
-		this.cluster.kill(new NodeId(2));
-		await().until(node(VOTER)::canContinueAlone);
-		resultOf(node(VOTER).continueAlone());
+		continueWithTheLastOfThree();
 
 		this.cluster.start(AHEAD, this.cluster.config());
 		resultOf(this.cluster.log(AHEAD).append("later"));
@@ -155,18 +150,22 @@ class LoneNodeTests {
 	@Test
 	void aNewNodeFollowsAlthoughItHasFoundTheOtherBranch() {
 		this.cluster.building((builder) -> builder.voters(3, Duration.ofMinutes(5)));
-		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
-		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
-		this.cluster.kill(new NodeId(1));
-		this.cluster.kill(new NodeId(2));
-		await().until(node(VOTER)::canContinueAlone);
-		resultOf(node(VOTER).continueAlone());
+		continueWithTheLastOfThree();
 		NodeId added = new NodeId(6);
 
 		this.cluster.start(added, ClusterConfig.of(100, 1, 2, 3));
 
 		await().until(() -> node(added).configuration().nodes().contains(added));
 		await().until(() -> this.cluster.log(added).readDecidedSuffix(0).toString().contains("first"));
+	}
+
+	private void continueWithTheLastOfThree() {
+		LongStream.rangeClosed(1, 3).forEach((pid) -> this.cluster.start(new NodeId(pid), this.cluster.config()));
+		this.cluster.logs().forEach((log) -> resultOf(log.append("first")));
+		this.cluster.kill(new NodeId(1));
+		this.cluster.kill(new NodeId(2));
+		await().until(node(VOTER)::canContinueAlone);
+		resultOf(node(VOTER).continueAlone());
 	}
 
 	/** Returns a node that refused requests for lack of a quorum before it diverged. */
