@@ -89,13 +89,17 @@ class WorkAtTheEndTests {
 			this.application = application;
 		}
 
+		/** Returns when all tasks run, as Spring only waits for those that have begun. */
 		void begin(Map<String, Executor> executors) {
 			executors.forEach((name, executor) -> {
 				if (!name.startsWith("omniPaxos")) {
+					CompletableFuture<Void> begun = new CompletableFuture<>();
 					executor.execute(() -> {
+						begun.complete(null);
 						this.closing.join();
 						append(name);
 					});
+					assertThat(begun).as(name).succeedsWithin(OneLog.PATIENCE);
 				}
 			});
 		}
