@@ -142,7 +142,7 @@ class FileFailureTests {
 		try (StorageFactory factory = open(); Storage storage = factory.open(LOG)) {
 			assertThat(storage.entries(this.length - 1, this.length, 100)).hasSize(1);
 			assertThatExceptionOfType(StorageException.class)
-				.isThrownBy(() -> storage.entries(10, this.length, 1 << 20))
+				.isThrownBy(() -> storage.entries(10, this.length, Long.MAX_VALUE))
 				.withMessageContaining("damaged");
 		}
 	}

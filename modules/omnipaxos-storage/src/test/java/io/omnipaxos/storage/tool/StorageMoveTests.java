@@ -208,7 +208,8 @@ class StorageMoveTests {
 	void aDamagedNodeIsNotMovedAndStaysAsItWas() throws IOException {
 		String from = this.directory.resolve("from").toString();
 		try (StorageFactory factory = Storages.SHORT_FILES.open(from); Storage log = factory.open("accounts")) {
-			for (int number = 0; number < 100; number++) {
+			// A segment grows until the next one is ready.
+			for (int number = 0; !Files.exists(Path.of(from, "log-1", "segment-0000000003")); number++) {
 				log.write(List.of(new StorageOp.Append(number, List.of(command(number, bytes(10_000, number))))));
 			}
 		}
