@@ -110,7 +110,8 @@ class LongStreamTests {
 				stream.close();
 			}
 		}
-		Awaitility.await().untilAsserted(() -> {
+		// Until one of them has ended, the node refuses and closes the connection.
+		Awaitility.await().ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> {
 			try (HandMadeStream next = open(10)) {
 				assertThat(next.send(frame(10)).end().status()).isEqualTo(204);
 			}

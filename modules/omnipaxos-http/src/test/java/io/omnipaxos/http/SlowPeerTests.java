@@ -112,7 +112,9 @@ class SlowPeerTests {
 		ByteBuffer left = ByteBuffer.wrap(frame);
 		try (StuckPeer silent = new StuckPeer()) {
 			this.ports.put(TWO, silent.port());
-			try (TestNode first = new TestNode(1, settings(SILENCE), this.ports).start(this.one);
+			// It answers no trial, and two that time out would end the stream.
+			StreamSettings settings = settings(SILENCE, Duration.ofMinutes(1));
+			try (TestNode first = new TestNode(1, settings, this.ports).start(this.one);
 					HandMadeStream stream = HandMadeStream.open(first.uri(), HandMadeStream.headers(1))) {
 				patiently().untilAsserted(() -> assertThat(this.one.connected()).contains(TWO));
 

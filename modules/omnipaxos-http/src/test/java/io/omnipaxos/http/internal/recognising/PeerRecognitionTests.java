@@ -145,7 +145,7 @@ class PeerRecognitionTests {
 	void bothSidesSayWhyTheyAreNotConnected() {
 		try (TestNode other = new TestNode(2, TestNode.settings(), this.ports).start(this.two)) {
 			patiently().untilAsserted(() -> assertThat(this.one.connected()).contains(TWO));
-			patiently().untilAsserted(() -> assertThat(this.two.connected()).contains(ONE));
+			patiently().untilAsserted(() -> assertThat(this.node.peerStorageIds.peerStorageId(TWO)).isPresent());
 			other.transport.close();
 
 			other.start("another", this.two);
