@@ -363,8 +363,9 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * again
 	 */
 	public void refuseWrites(@Nullable String reason) {
-		this.writesRefused = reason;
 		this.logs.forEach((log) -> log.gate().refuseWrites(reason));
+		// Last, so that what this node reports is already true of its logs.
+		this.writesRefused = reason;
 	}
 
 	/** Returns why this node refuses writes, or {@code null} if it does not. */
