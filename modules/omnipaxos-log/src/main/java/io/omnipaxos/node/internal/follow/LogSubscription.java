@@ -160,8 +160,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 				stopped(stop);
 			}
 			else if (this.feed.ended() == null) {
-				this.failure = ex;
+				// First, as a caller that sees the failure may ask for its reason.
 				this.end = new HoldUp(Condition.FAILED, describe(ex), Instant.now());
+				this.failure = ex;
 				reason = new SubscriptionEndedException("The subscription failed at index " + this.position, ex);
 				tell(ex);
 			}
