@@ -155,7 +155,12 @@ class AddedLogTests {
 		await().until(() -> log(4, OLD).leader().equals(Optional.of(new NodeId(1))));
 		await().until(() -> Objects.requireNonNull(this.nodes.get(4L)).isAwaited(ADDED.name()));
 		this.ticks = new CompletableFuture<>();
-		this.scheduler.execute(this.ticks::join);
+		CompletableFuture<Void> held = new CompletableFuture<>();
+		this.scheduler.execute(() -> {
+			held.complete(null);
+			this.ticks.join();
+		});
+		resultOf(held);
 		upgrade(2);
 		await().until(() -> log(4, OLD).status().configuration().configurationId() == 3);
 

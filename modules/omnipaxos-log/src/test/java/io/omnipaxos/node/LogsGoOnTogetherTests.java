@@ -83,6 +83,8 @@ class LogsGoOnTogetherTests {
 		ClusterConfig next = resultOf(
 				this.nodes.get(2L).changeMembers(MemberChange.adding(4).andRemoving(3), PATIENCE));
 		assertThat(next.nodes()).extracting(NodeId::value).containsExactlyInAnyOrder(1L, 2L, 4L);
+		// The answer only needs a majority.
+		LongStream.of(1, 4).forEach((pid) -> await().until(this.nodes.get(pid)::configuration, next::equals));
 		stop();
 
 		for (long pid : List.of(1L, 2L, 4L)) {
@@ -133,10 +135,12 @@ class LogsGoOnTogetherTests {
 		resultOf(log(1, WISHES).append("first"));
 
 		for (long asked : List.of(1L, 3L)) {
-			assertThat(this.nodes.get(asked).changeMembers(MemberChange.removing(1, 2), Duration.ofSeconds(2)))
+			// The last obstacle is named, which may be a late heartbeat.
+			await().untilAsserted(() -> assertThat(
+					this.nodes.get(asked).changeMembers(MemberChange.removing(1, 2), Duration.ofSeconds(2)))
 				.failsWithin(PATIENCE)
 				.withThrowableThat()
-				.withMessageContaining(WISHES.name());
+				.withMessageContaining(WISHES.name()));
 		}
 		this.nodes.remove(3L).stop(Duration.ofSeconds(2));
 		start(3, ORDERS, STOCK, WISHES);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.message.NodeMessage;
@@ -33,7 +34,7 @@ class MemberFaultTests {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-	private final FaultyCluster cluster = new FaultyCluster();
+	private FaultyCluster cluster = new FaultyCluster();
 
 	@AfterEach
 	void stop() {
@@ -156,6 +157,8 @@ class MemberFaultTests {
 
 	@Test
 	void aNodeWhoseLogHasFailedDoesNotCountWhereAnotherLeaves() {
+		// A late heartbeat would be another obstacle.
+		this.cluster = FaultyCluster.steady();
 		FaultyStorageFactory faulty = new FaultyStorageFactory();
 		this.cluster.disks().put(3L, faulty);
 		this.cluster.startAll();
@@ -199,6 +202,8 @@ class MemberFaultTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aStorageThatWasLostAsAConfigurationEndedIsAddedLikeAnyOther(boolean bothLogsNamedIt) {
+		// A log does not name the storage of a node whose heartbeat is late.
+		this.cluster = FaultyCluster.steady();
 		this.cluster.startAll();
 		resultOf(this.cluster.log(3).append("one"));
 		ClusterConfig next = FaultyCluster.CONFIG.next();
@@ -254,6 +259,7 @@ class MemberFaultTests {
 
 		assertThat(next.configurationId()).isEqualTo(3);
 		assertThat(resultOf(this.cluster.node(1).changeMembers(mistyped, PATIENCE))).isEqualTo(next);
+		await().until(() -> this.cluster.log(4).status().configuration(), next::equals);
 		this.cluster.stop(4);
 		Membership members = Objects.requireNonNull(this.cluster.disks().get(4L))
 			.open(FaultyCluster.TEXTS.name())
@@ -288,6 +294,8 @@ class MemberFaultTests {
 			resultOf(this.cluster.log(1).append("entry " + i));
 		}
 		await().untilAsserted(() -> resultOf(this.cluster.log(1).snapshot(10, false)));
+		// Any of them may serve the new node.
+		LongStream.of(2, 3).forEach((pid) -> await().until(() -> this.cluster.log(pid).indexes().compacted() == 10));
 		ClusterConfig next = resultOf(
 				this.cluster.node(1).changeMembers(MemberChange.adding(4).andRemoving(3), PATIENCE));
 		resultOf(this.cluster.log(1).append("after"));

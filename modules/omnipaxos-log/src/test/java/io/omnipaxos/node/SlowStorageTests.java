@@ -129,6 +129,8 @@ class SlowStorageTests {
 			cluster.log(N2).tryBecomeLeader();
 			await().until(() -> cluster.leader().equals(N2));
 			resultOf(cluster.log(N1).append("in step"));
+			// If it led before, a node may not have counted its new ballot yet.
+			cluster.logs().forEach((log) -> resultOf(log.awaitDecided(1)));
 			List<Long> elections = elections(cluster);
 
 			this.storage.writes().hold();

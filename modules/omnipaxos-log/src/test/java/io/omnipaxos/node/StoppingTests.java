@@ -29,7 +29,7 @@ class StoppingTests {
 
 	@Test
 	void aLeaderHandsOverBeforeItStops() {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			resultOf(cluster.log(leader).append("before"));
 			List<CompletableFuture<Appended>> underWay = new ArrayList<>();
@@ -65,7 +65,7 @@ class StoppingTests {
 	/** A leader that stops while readers wait for it and a listener is slow. */
 	@Test
 	void readsThatAreUnderWayAreAnsweredBeforeANodeStops() throws InterruptedException {
-		try (TestCluster cluster = TestCluster.of(3).start()) {
+		try (TestCluster cluster = TestCluster.steady(3).start()) {
 			NodeId leader = cluster.leader();
 			List<String> applied = new CopyOnWriteArrayList<>();
 			CountDownLatch mayApply = new CountDownLatch(1);

@@ -151,6 +151,10 @@ class WaitingSubscriptionTests {
 
 		assertThat(attempts).hasValue(3);
 		assertThat(subscription.status().reason()).contains("the database is away");
+		// Its thread refuses callers a moment later, even if it is resumed in between.
+		assertThat(subscription.reached(1)).failsWithin(PATIENCE)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(SubscriptionEndedException.class);
 		assertThat(this.node.log(OLD).resume("another")).isFalse();
 		assertThat(this.node.log(OLD).resume("billing")).isTrue();
 		assertThat(subscription.reached(1)).succeedsWithin(PATIENCE);
@@ -185,18 +189,19 @@ class WaitingSubscriptionTests {
 			awaitUninterruptibly(go);
 			take(entry);
 		}, FollowOptions.DEFAULT.keepingEntries());
-		List<Old> entries = Collections.nCopies(5, new Old(Status.OPEN));
+		// With one more, it is exactly as far behind as the node allows.
+		List<Old> entries = Collections.nCopies(KEPT - 1, new Old(Status.OPEN));
 		assertThat(log.appendAll(entries)).succeedsWithin(PATIENCE);
-		CompletableFuture<Void> trim = await().until(() -> trimmed(log, 5), (asked) -> !asked.isDone());
+		CompletableFuture<Void> trim = await().until(() -> trimmed(log, entries.size()), (asked) -> !asked.isDone());
 		assertThat(log.append(new Old(Status.OPEN))).succeedsWithin(PATIENCE);
 		assertThat(trim).isNotDone();
 		assertThat(log.indexes().compacted()).isZero();
 
 		go.countDown();
-		assertThat(subscription.reached(5)).succeedsWithin(PATIENCE);
+		assertThat(subscription.reached(KEPT)).succeedsWithin(PATIENCE);
 		assertThat(this.seen).startsWith(entries.toArray());
 		assertThat(trim).succeedsWithin(PATIENCE);
-		assertThat(log.indexes().compacted()).isEqualTo(5);
+		assertThat(log.indexes().compacted()).isEqualTo(entries.size());
 	}
 
 	@Test

@@ -99,7 +99,7 @@ class ClockTests {
 			cluster.start(3);
 			answer(cluster.state(3).readLocal((diary) -> diary.latest));
 			LongStream.of(1, 2).forEach(cluster::start);
-			answer(cluster.node(3).lead(DIARY.log().name(), new NodeId(3)));
+			cluster.lead(3);
 
 			Awaitility.await()
 				.during(Duration.ofSeconds(1))

@@ -234,6 +234,8 @@ class DivergenceTests {
 		this.cluster.state(2).read((words) -> words.said.size()).join();
 		long asked = this.cluster.log(1).indexes().decided();
 		answer(this.cluster.state(1).submit(new Say("last")));
+		// After a digest that was delayed, the leader would only ask in minutes.
+		compare();
 
 		// A question and three answers follow.
 		Awaitility.await().until(() -> this.cluster.log(1).indexes().decided() >= asked + 5);

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.state.ClusterClock.MachineClock;
 import io.omnipaxos.node.state.Seats.Fail;
 import io.omnipaxos.node.state.Seats.Hold;
@@ -168,7 +167,7 @@ class ScheduledCommandTests {
 
 		});
 		this.cluster.restart(1);
-		answer(this.cluster.node(1).lead(Seats.TYPE.log().name(), new NodeId(1)));
+		this.cluster.lead(1);
 		answer(this.cluster.state(1).submit(new Hold("A1", TEN_MINUTES)));
 		answer(this.cluster.state(1).submitLater(Instant.now().plusSeconds(30), new Release("B1", 0)));
 		ahead.set(Duration.ofSeconds(50).toMillis());

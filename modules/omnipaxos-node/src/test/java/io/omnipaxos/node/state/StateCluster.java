@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +28,7 @@ import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import org.awaitility.Awaitility;
 
 /**
  * Nodes in one process that replicate a state, with storages that survive their restarts.
@@ -181,6 +183,16 @@ final class StateCluster<S> implements AutoCloseable {
 	void restart(long pid) {
 		stop(pid);
 		start(pid);
+	}
+
+	/**
+	 * Makes a node the leader, which it refuses if it has not been in step for a second.
+	 */
+	void lead(long pid) {
+		Awaitility.await()
+			.pollDelay(Duration.ZERO)
+			.ignoreExceptionsInstanceOf(CompletionException.class)
+			.untilAsserted(() -> answer(node(pid).lead(log(pid).name(), new NodeId(pid))));
 	}
 
 	/** Stops a node without a handover. */
