@@ -22,6 +22,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Answers and messages that are repeated, late, or of the wrong type. */
 class DeliveryTests {
 
+	/**
+	 * A wait may begin at a time that is a little ahead of all clocks, as the leader only
+	 * estimates those of the others.
+	 */
+	private static final Duration OVER_A_DAY = Duration.ofHours(25);
+
 	private static WorkCluster cluster;
 
 	@BeforeAll
@@ -75,7 +81,7 @@ class DeliveryTests {
 			assertThat(answer(cluster.work(node).answer("wrong", "size", "huge"))).isFalse();
 			assertThat(answer(cluster.work(node).answer("wrong", "size", 1))).isFalse();
 		}
-		cluster.pass(Duration.ofDays(1));
+		cluster.pass(OVER_A_DAY);
 		assertThat(answer(cluster.work(0).answer("wrong", "size", Size.SMALL))).isFalse();
 		assertThat(answer(cluster.work(0).result("wrong", String.class))).isEqualTo("none");
 	}
@@ -144,7 +150,7 @@ class DeliveryTests {
 		answer(cluster.work(0).answer("early", "go", true));
 		assertThat(cluster.await("early", "format").reason()).contains("huge");
 
-		cluster.pass(Duration.ofDays(1));
+		cluster.pass(OVER_A_DAY);
 		assertThat(answer(cluster.work(0).result("early", String.class))).isEqualTo("none");
 	}
 
@@ -174,7 +180,7 @@ class DeliveryTests {
 			String step = "approval#" + day;
 			patiently().until(() -> answer(work.steps("remind")).stream().anyMatch((one) -> one.name().equals(step)));
 			cluster.await("remind", "approval");
-			cluster.pass(Duration.ofDays(1));
+			cluster.pass(OVER_A_DAY);
 		}
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> answer(work.answer("remind", "approval", true)))
