@@ -194,6 +194,11 @@ class KvClient {
 	private Answer send(HttpRequest request) throws IOException {
 		try {
 			HttpResponse<byte[]> response = this.http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+			// Tomcat answers a request with its own page if it begins to stop while it
+			// reads that.
+			if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/html")) {
+				throw new IOException("No answer of the application, but a page with status " + response.statusCode());
+			}
 			JsonNode json = (response.body().length > 0) ? JSON.readTree(response.body()) : JSON.nullNode();
 			return new Answer(response.statusCode(), json, response.headers().firstValue("Retry-After"));
 		}
