@@ -84,6 +84,8 @@ class ConsoleIT {
 		awaitVerdict("Node %d: unreachable".formatted(gone));
 		seen.client().put("during", 1);
 		cluster.links().heal();
+		// The page shows it as a follower before it knows the ballot that it has to beat.
+		assertThat(cluster.leader()).isNotSameAs(leader);
 		awaitVerdict("leads, and all 3 nodes are up to date");
 
 		openDialog("[data-do=lead][data-pid='%d']".formatted(gone));
@@ -112,8 +114,8 @@ class ConsoleIT {
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works")).contains("0 waiting"));
 
 		browser.findElement(By.cssSelector(".works [name=prefix]")).sendKeys("shop-1\t");
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works")).contains("shop-17", "done"));
-		click(".works [data-steps]");
+		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works tbody")).contains("shop-17", "done"));
+		clickWhereverItIs(".works [data-steps]");
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text(".works")).contains("reserve", "payment", "send"));
 		openDialog(".works [data-do=retry-all]");
 		click("dialog button[value=yes]");
@@ -130,7 +132,7 @@ class ConsoleIT {
 		awaitVerdict("leads");
 
 		browser.findElement(By.name("text")).sendKeys("onerror");
-		click("#entries button.main");
+		clickWhereverItIs("#entries button.main");
 
 		await().atMost(PATIENCE).untilAsserted(() -> assertThat(text("td.value")).contains("<img src=x"));
 		assertThat(browser.getTitle()).doesNotContain("broken");
@@ -186,6 +188,14 @@ class ConsoleIT {
 			}
 			return !text("dialog[open]").isEmpty();
 		});
+	}
+
+	/** In one script, as the page may move the button away from a pointer. */
+	private static void clickWhereverItIs(String selector) {
+		await().atMost(PATIENCE)
+			.until(() -> Boolean.TRUE.equals(browser.executeScript(
+					"const button = document.querySelector(arguments[0]); button?.click(); return button !== null",
+					selector)));
 	}
 
 	private static void click(String selector) {
