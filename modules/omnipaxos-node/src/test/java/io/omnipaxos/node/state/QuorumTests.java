@@ -46,6 +46,22 @@ class QuorumTests {
 		}
 	}
 
+	/** Health reads the same status, and must not invite requests that are refused. */
+	@Test
+	void aNodeThatReportsAQuorumDoesNotRefuseUntilItsNextTick() {
+		try (OmniPaxosNode first = builder(1, 2).tickInterval(Duration.ofMillis(100)).build();
+				OmniPaxosNode second = node(2, 2)) {
+			Replicated<Inventory> inventory = INVENTORY.on(first);
+			INVENTORY.on(second);
+			second.start();
+			first.start();
+			Awaitility.await()
+				.pollInterval(Duration.ofMillis(1))
+				.until(() -> inventory.log().status().connectivity().prepareQuorum());
+			assertThat(inventory.log().readBarrier().isCompletedExceptionally()).as("refused").isFalse();
+		}
+	}
+
 	@Test
 	void aNodeThatIsAloneRefusesNobody() {
 		try (OmniPaxosNode node = node(1, 1)) {
@@ -56,14 +72,17 @@ class QuorumTests {
 	}
 
 	private OmniPaxosNode node(long pid, int size) {
+		return builder(pid, size).build();
+	}
+
+	private OmniPaxosNode.Builder builder(long pid, int size) {
 		ClusterConfig cluster = ClusterConfig.of(1, LongStream.rangeClosed(1, size).toArray());
 		return OmniPaxosNode
 			.builder(new OmniPaxosConfig(cluster, ServerConfig.of(new NodeId(pid)).withElectionTickTimeout(10)))
 			.storage(new MemoryStorageFactory("data-" + pid, 0))
 			.transport(this.network.transport())
 			.refuseWithoutQuorum()
-			.log(INVENTORY.log())
-			.build();
+			.log(INVENTORY.log());
 	}
 
 }

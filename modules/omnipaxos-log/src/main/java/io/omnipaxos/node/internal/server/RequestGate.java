@@ -63,8 +63,11 @@ public final class RequestGate {
 
 	/** Called at every tick. */
 	void tick(ReplicaStatus status) {
-		boolean heard = status.connectivity().leader() || status.connectivity().prepareQuorum() || status.isStopped();
-		this.silence = heard ? 0 : Math.min(this.silence + 1, this.patience);
+		this.silence = hears(status) ? 0 : Math.min(this.silence + 1, this.patience);
+	}
+
+	private static boolean hears(ReplicaStatus status) {
+		return status.connectivity().leader() || status.connectivity().prepareQuorum() || status.isStopped();
 	}
 
 	/**
@@ -77,14 +80,17 @@ public final class RequestGate {
 
 	/** Returns why a caller that reads or writes is refused, or {@code null}. */
 	@Nullable AppendRefusedException refusal() {
-		return (!this.needsQuorum || this.silence < this.patience || hasFailed()) ? null : new NoQuorumException(
+		return (!this.needsQuorum || this.silence < this.patience || hearsOrHasFailed()) ? null : new NoQuorumException(
 				"Log %s: this node reaches neither a leader nor a majority of the nodes".formatted(this.log));
 	}
 
-	/** Such a log has no quorum either, but tells its callers the cause. */
-	private boolean hasFailed() {
+	/**
+	 * Health reports a quorum before the next tick. A log that has failed has none, but
+	 * tells its callers the cause.
+	 */
+	private boolean hearsOrHasFailed() {
 		ReplicaView replica = this.view;
-		return replica != null && replica.failure() != null;
+		return replica != null && (replica.failure() != null || hears(replica.status()));
 	}
 
 	/** Returns why a caller that writes is refused, or {@code null}. */
