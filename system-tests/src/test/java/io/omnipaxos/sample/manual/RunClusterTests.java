@@ -42,13 +42,7 @@ class RunClusterTests {
 	void restartsANodeThatIsStillEnding(@TempDir Path directory) throws IOException {
 		assumeThat(GettingStartedIT.isFree(8089)).as("port of the node").isTrue();
 		assumeThat(Stream.of("/bin/ps", "/usr/bin/ps").map(Path::of)).as("ps").anyMatch(Files::exists);
-		Files.copy(Manual.ROOT.resolve("run-cluster"), directory.resolve("run-cluster"));
-		Files.createDirectories(directory.resolve("sample-kv-app/target/app"));
-		Files.createDirectories(directory.resolve("sample-kv-app/data"));
-		Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
-		Files.writeString(java, "echo started");
-		assertThat(java.toFile().setExecutable(true)).isTrue();
-		try (Terminal terminal = new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()));
+		try (Terminal terminal = withJava(directory, "echo started");
 				ServerSocket port = new ServerSocket(8089, 1, InetAddress.getLoopbackAddress())) {
 			new Thread(() -> closeAtFirstConnection(port)).start();
 
@@ -61,6 +55,29 @@ class RunClusterTests {
 
 			assertThat(output).doesNotContain("is taken").contains("node 9 has ended");
 		}
+	}
+
+	/** Until a new process has become Java, it has the command of the script. */
+	@Test
+	void waitsForANodeThatIsStillBeginning(@TempDir Path directory) throws IOException {
+		assumeThat(GettingStartedIT.isFree(8089)).as("port of the node").isTrue();
+		try (Terminal terminal = withJava(directory, "[ $1 = -version ] || { sleep 1; echo started; }")) {
+			assertThat(terminal.type("""
+					: --node=1 ; echo $$ >sample-kv-app/data/node-1.pid
+					bash run-cluster restart 9
+					cat sample-kv-app/data/node-9.log""")).containsSubsequence("node 9 has ended", "started");
+		}
+	}
+
+	/** Opens a terminal in a project whose nodes run a script instead of Java. */
+	private static Terminal withJava(Path directory, String script) throws IOException {
+		Files.copy(Manual.ROOT.resolve("run-cluster"), directory.resolve("run-cluster"));
+		Files.createDirectories(directory.resolve("sample-kv-app/target/app"));
+		Files.createDirectories(directory.resolve("sample-kv-app/data"));
+		Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
+		Files.writeString(java, script);
+		assertThat(java.toFile().setExecutable(true)).isTrue();
+		return new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()));
 	}
 
 	private static void closeAtFirstConnection(ServerSocket port) {
