@@ -148,7 +148,7 @@ final class WriterClaim implements AutoCloseable {
 		do {
 			OmniPaxosNode running = this.node;
 			if (running == null || !isReplaced()) {
-				delete(this.directory.resolve(PROBE));
+				answerProbe();
 			}
 			else {
 				logger.error("Another process has replaced this one as the writer of the log in {}, as its file system"
@@ -159,6 +159,13 @@ final class WriterClaim implements AutoCloseable {
 			}
 		}
 		while (pause());
+	}
+
+	/** After the end, a probe is meant for the next writer. */
+	private synchronized void answerProbe() {
+		if (this.silent.getCount() > 0) {
+			delete(this.directory.resolve(PROBE));
+		}
 	}
 
 	private boolean isReplaced() {
@@ -210,7 +217,7 @@ final class WriterClaim implements AutoCloseable {
 
 	/** Has to be called after the node has stopped. */
 	@Override
-	public void close() {
+	public synchronized void close() {
 		this.silent.countDown();
 		if (tokenIn(this.directory).equals(this.token)) {
 			delete(this.directory.resolve(WRITER));

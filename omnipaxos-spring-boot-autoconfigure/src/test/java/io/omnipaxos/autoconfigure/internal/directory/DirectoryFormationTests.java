@@ -238,6 +238,16 @@ class DirectoryFormationTests {
 		assertThat(second.words()).containsExactly("one", "two");
 	}
 
+	/** Its thread may begin late, and would answer for a successor that is suspended. */
+	@Test
+	void aWriterThatHasEndedAnswersNoProbe() throws IOException {
+		new SharedDirectory(this.path, "shop").claim().close();
+
+		Path probe = Files.createFile(this.path.resolve("probe"));
+
+		await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> Files.exists(probe));
+	}
+
 	/** Its next write may be under way, and would overwrite those of its successor. */
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
