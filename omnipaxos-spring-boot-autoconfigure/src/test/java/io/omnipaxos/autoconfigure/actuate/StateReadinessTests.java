@@ -79,7 +79,8 @@ class StateReadinessTests {
 	/** Slow commands are slow on all nodes, and none would be left to accept them. */
 	@Test
 	void aStateThatFallsBehindLaterTakesNoNodeOutOfService() {
-		this.contextRunner.run((context) -> {
+		// After a stall that health reports, the state would have to catch up again.
+		this.contextRunner.withPropertyValues("omnipaxos.election-timeout=500ms").run((context) -> {
 			ReportedHealth.awaitUp(context, PATIENCE);
 			Replicated<Sales> sales = context.getBean(Shop.class).sales();
 			CompletableFuture<Integer> waiting = sales.submit(new Count());

@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.cluster;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import com.jayway.jsonpath.JsonPath;
 import org.junit.jupiter.api.AfterAll;
@@ -97,6 +98,8 @@ class ConsoleTests {
 					"{\"operation\":\"lead\",\"log\":\"keyValue\",\"node\":%d}".formatted(pid));
 			assertThat(answer.body()).isEqualTo("{\"message\":\"Node %d leads keyValue.\"}".formatted(pid));
 			assertThat(cluster.log(pid).isLeader()).isTrue();
+			// The previous leader would not run for election while it thinks it leads.
+			await().until(() -> IntStream.of(1, 2, 3).filter((node) -> cluster.log(node).isLeader()).count() == 1);
 		}
 	}
 

@@ -127,8 +127,12 @@ class DatabaseModeTests {
 		assertThat(waiting.join()).isTrue();
 		awaitTicket(instance, "1a");
 
-		this.jdbc.execute(
-				"delete from omnipaxos_shared_batch where (log_id, batch_position) not in (select * from standby)");
+		// Without the lock, a batch that is being written would outlast those before it.
+		this.jdbc.execute("""
+				begin;
+				lock table omnipaxos_shared_batch in exclusive mode;
+				delete from omnipaxos_shared_batch where (log_id, batch_position) not in (select * from standby);
+				commit""");
 		awaitCode(health, log, HealthCode.HISTORY_LOST);
 		await().until(() -> instance.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
 		instance.close();

@@ -165,8 +165,12 @@ class DurableWorkEndpointTests {
 		DurableWork work = application.getBean(DurableWork.class);
 		work.cancel("closed").join();
 		Awaitility.await().atMost(20, TimeUnit.SECONDS).until(() -> {
-			work.retry("closed").join();
-			return JsonPath.<Map<String, ?>>read(get("closed"), "$.works").containsKey("STUCK");
+			// It runs after a retry, so the look comes first.
+			boolean shown = JsonPath.<Map<String, ?>>read(get("closed"), "$.works").containsKey("STUCK");
+			if (!shown) {
+				work.retry("closed").join();
+			}
+			return shown;
 		});
 		Gauge stuck = application.getBean(MeterRegistry.class).get("omnipaxos.works").tag("state", "stuck").gauge();
 		Awaitility.await().until(() -> stuck.value() == 1);
