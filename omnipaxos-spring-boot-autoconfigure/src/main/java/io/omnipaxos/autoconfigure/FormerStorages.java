@@ -33,7 +33,6 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.file.FileNodeData;
-import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.jdbc.JdbcNodeData;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
@@ -195,7 +194,8 @@ final class FormerStorages {
 					false, () -> ownerAt(url)));
 		}
 		addDirectory(places, Type.FILE, "file", FileNodeData::ownerOfLogs);
-		addDirectory(places, Type.ROCKSDB, "rocksdb", FormerStorages::ownerInRocksDb);
+		// A method reference would need RocksDB on every class path.
+		addDirectory(places, Type.ROCKSDB, "rocksdb", (directory) -> RocksDbNodeData.ownerOfLogs(directory));
 		return places;
 	}
 
@@ -210,12 +210,6 @@ final class FormerStorages {
 	private @Nullable String property(String name) {
 		Object value = Binder.get(this.environment).bind(name, Object.class).orElse("");
 		return value.toString().isBlank() ? null : value.toString().strip();
-	}
-
-	private static Optional<NodeIdentity> ownerInRocksDb(Path directory) {
-		try (NodeData data = new RocksDbNodeData(directory, null)) {
-			return data.storage().usedLogs().isEmpty() ? Optional.empty() : Optional.of(data.identity());
-		}
 	}
 
 	private static Optional<NodeIdentity> ownerIn(Path directory, Reading reading) {

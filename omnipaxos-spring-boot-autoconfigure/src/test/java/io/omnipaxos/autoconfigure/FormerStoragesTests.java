@@ -13,6 +13,7 @@ import io.omnipaxos.autoconfigure.internal.directory.SharedDirectory;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
+import io.omnipaxos.autoconfigure.rocksdb.OmniPaxosRocksDbStorageAutoConfiguration;
 import io.omnipaxos.core.storage.StorageFactory;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +95,22 @@ class FormerStoragesTests {
 		appendOne(this.release.withPropertyValues(files));
 		assertThatItIsRefused(this.release.withPropertyValues(files).withPropertyValues("omnipaxos.storage.type=jdbc"),
 				"the directory " + this.directory + "/files");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "file", "rocksdb" })
+	void anotherTypeWhileTheFormerReleaseRunsAndAfterwards(String type) {
+		Path logs = this.directory.resolve("logs");
+		ApplicationContextRunner both = this.release
+			.withConfiguration(AutoConfigurations.of(OmniPaxosRocksDbStorageAutoConfiguration.class))
+			.withPropertyValues("omnipaxos.storage.%s.path=%s".formatted(type, logs));
+		ApplicationContextRunner next = both.withPropertyValues("omnipaxos.storage.type=jdbc");
+		both.withPropertyValues("omnipaxos.storage.type=" + type).run((running) -> {
+			assertThat(running.getBean(OneLog.class).log.append("word")).succeedsWithin(OneLog.PATIENCE);
+			assertThatItIsRefused(next, "the directory " + logs);
+			assertThat(running.getBean(OneLog.class).log.append("another")).succeedsWithin(OneLog.PATIENCE);
+		});
+		assertThatItIsRefused(next, "the directory " + logs);
 	}
 
 	@Test

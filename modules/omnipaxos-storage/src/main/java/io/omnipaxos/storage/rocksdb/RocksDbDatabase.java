@@ -116,7 +116,7 @@ final class RocksDbDatabase implements AutoCloseable {
 		}
 	}
 
-	private static StorageException unusable(Path directory, Exception cause) {
+	static StorageException unusable(Path directory, Exception cause) {
 		return new StorageException("The RocksDB directory %s can't be opened: %s".formatted(directory,
 				DirectoryProblem.of(directory, cause)), cause);
 	}

@@ -4,12 +4,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
+import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /** The data of a node in a RocksDB directory. */
@@ -43,6 +48,27 @@ public final class RocksDbNodeData implements NodeData {
 		catch (RuntimeException ex) {
 			this.database.close();
 			throw ex;
+		}
+	}
+
+	/**
+	 * Returns the owner of the logs in a directory, if any of them was used. Only reads,
+	 * so a node may have the directory open.
+	 * @throws StorageException if it has no data, or can't be read
+	 */
+	public static Optional<NodeIdentity> ownerOfLogs(Path directory) {
+		if (!RocksDbDatabase.isIn(directory)) {
+			throw NodeData.missing();
+		}
+		try (Options options = new Options();
+				RocksDB db = RocksDB.openReadOnly(options, directory.toString());
+				RocksIterator logs = db.newIterator()) {
+			boolean used = !LogRecord.used(logs).isEmpty();
+			logs.status();
+			return used ? Optional.ofNullable(db.get(Keys.IDENTITY)).map(NodeIdentity::of) : Optional.empty();
+		}
+		catch (RocksDBException ex) {
+			throw RocksDbDatabase.unusable(directory, ex);
 		}
 	}
 
