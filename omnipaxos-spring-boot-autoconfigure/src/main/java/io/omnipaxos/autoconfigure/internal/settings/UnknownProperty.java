@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,7 +23,8 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * A key below {@code omnipaxos} that is no property of this library.
+ * A key that is no property of this library, although it is below {@code omnipaxos}, or
+ * only differs from a property by a typing error in that prefix.
  *
  * @param key the key as it was written
  * @param nearest the most similar property
@@ -32,9 +34,11 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnknownProperty.class);
 
+	private static final String PREFIX = "omnipaxos";
+
 	/** The second is the result of one indentation too many in YAML. */
-	private static final List<ConfigurationPropertyName> PREFIXES = List.of(ConfigurationPropertyName.of("omnipaxos"),
-			ConfigurationPropertyName.of("spring.omnipaxos"));
+	private static final List<ConfigurationPropertyName> PREFIXES = List.of(ConfigurationPropertyName.of(PREFIX),
+			ConfigurationPropertyName.of("spring." + PREFIX));
 
 	/** Kubernetes sets these for each service, whose name may begin with the prefix. */
 	private static final Pattern SERVICE_VARIABLE = Pattern
@@ -49,7 +53,7 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 	public static List<UnknownProperty> in(ConfigurableEnvironment environment) {
 		List<Setting> settings = environment.getPropertySources().stream().flatMap(Setting::in).toList();
 		List<Setting> own = settings.stream()
-			.filter((setting) -> PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(setting.name())))
+			.filter((setting) -> setting.hasPrefix() || setting.resemblesPrefix())
 			.toList();
 		if (own.isEmpty()) {
 			return List.of();
@@ -83,11 +87,18 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 	private static Optional<UnknownProperty> nearest(Setting setting, KnownProperties known) {
 		List<String> typed = elementsOf(setting.name());
+		ToIntFunction<ConfigurationPropertyName> edits = (name) -> edits(lettersOf(setting.name()), lettersOf(name));
 		return known.all()
+			// Any other key with a similar prefix may be the application's own.
+			.filter((name) -> setting.hasPrefix() || edits.applyAsInt(name) <= TYPO)
 			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
-				.thenComparingInt((name) -> edits(String.join("", typed), String.join("", elementsOf(name)))))
+				.thenComparingInt(edits))
 			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
 					distance(typed, elementsOf(name)) <= TYPO));
+	}
+
+	private static String lettersOf(ConfigurationPropertyName name) {
+		return String.join("", elementsOf(name));
 	}
 
 	private static List<String> elementsOf(ConfigurationPropertyName name) {
@@ -138,6 +149,15 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			boolean variable = source instanceof SystemEnvironmentPropertySource;
 			return Stream.of(listed.getPropertyNames())
 				.map((key) -> new Setting(key, nameOf(key, variable && !key.contains(".")), source, variable));
+		}
+
+		boolean hasPrefix() {
+			return PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(this.name));
+		}
+
+		boolean resemblesPrefix() {
+			String letters = lettersOf(this.name);
+			return letters.length() > PREFIX.length() && edits(letters.substring(0, PREFIX.length()), PREFIX) <= TYPO;
 		}
 
 		/**

@@ -27,6 +27,9 @@ class UnknownPropertyTests {
 			omnipaxos.discovery.dns,            omnipaxos.cluster.discovery,  true
 			omnipaxos.cluster.discovery.dns,    omnipaxos.cluster.discovery,  true
 			spring.omnipaxos.cluster.discovery, omnipaxos.cluster.discovery,  true
+			omnipaxo.cluster.discovery,         omnipaxos.cluster.discovery,  true
+			omipaxos.server.pid,                omnipaxos.server.pid,         true
+			OMNI_PAXOS_CLUSTER_DISCOVERY,       omnipaxos.cluster.discovery,  true
 			OMNIPAXOS_DISCOVERY,                omnipaxos.cluster.discovery,  true
 			omnipaxos.secret,                   omnipaxos.transport.secret,   true
 			omnipaxos.storage.path,             omnipaxos.storage.file.path,  true
@@ -53,6 +56,12 @@ class UnknownPropertyTests {
 			"OMNIPAXOS_PORT,tcp://10.0.0.1:80", "OMNIPAXOS_KV_PORT_80_TCP_ADDR,10.0.0.1" })
 	void theVariablesOfAKubernetesServiceAreNoSettings(String key, String value) {
 		assertThat(UnknownProperty.in(environment(key, value))).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "omnipaxos-demo.discovery", "omnipaxos-demo.server.pid", "omnibus.cluster.name", "omni" })
+	void theKeysOfTheApplicationMayResembleThePrefix(String key) {
+		assertThat(UnknownProperty.in(environment(key, "1"))).isEmpty();
 	}
 
 	@Test
