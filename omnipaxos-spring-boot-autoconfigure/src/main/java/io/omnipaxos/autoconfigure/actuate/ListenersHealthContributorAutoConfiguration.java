@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,8 +26,8 @@ public final class ListenersHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "omniPaxosListenersHealthIndicator", "omniPaxosListenersHealthContributor" })
-	ListenersHealthIndicator omniPaxosListenersHealthContributor(OmniPaxosNode node) {
-		return new ListenersHealthIndicator(node);
+	ListenersHealthIndicator omniPaxosListenersHealthContributor(OmniPaxosNode node, ProgressWatch watch) {
+		return new ListenersHealthIndicator(node, watch.health());
 	}
 
 }

@@ -11,6 +11,9 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -20,8 +23,8 @@ import org.springframework.boot.health.contributor.Status;
 /**
  * {@link HealthIndicator} for the listeners of a node's logs: down if a listener has
  * failed and receives nothing more, or has been waiting at an entry for a while, but not
- * if an operator has paused it. The logs themselves are healthy then, so this is separate
- * from {@link OmniPaxosHealthIndicator}.
+ * if an operator has paused it, or its log has not started yet. The logs themselves are
+ * healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
  *
  * @since 0.1.0
  */
@@ -29,9 +32,12 @@ public class ListenersHealthIndicator extends AbstractHealthIndicator {
 
 	private final OmniPaxosNode node;
 
-	ListenersHealthIndicator(OmniPaxosNode node) {
+	private final NodeHealth health;
+
+	ListenersHealthIndicator(OmniPaxosNode node, NodeHealth health) {
 		super("Can't determine the health of the listeners");
 		this.node = node;
+		this.health = health;
 	}
 
 	@Override
@@ -41,7 +47,7 @@ public class ListenersHealthIndicator extends AbstractHealthIndicator {
 		for (ReplicatedLog<?> log : this.node.logs()) {
 			List<SubscriptionDescriptor> descriptors = new ArrayList<>();
 			for (SubscriptionStatus status : log.subscriptions()) {
-				up &= isWell(status);
+				up &= isWell(status) || (status.condition() == Condition.WAITING && isNew(log));
 				descriptors.add(SubscriptionDescriptor.of(status));
 			}
 			if (!descriptors.isEmpty()) {
@@ -49,6 +55,14 @@ public class ListenersHealthIndicator extends AbstractHealthIndicator {
 			}
 		}
 		builder.status(up ? Status.UP : Status.DOWN).withDetail("logs", logs);
+	}
+
+	/**
+	 * Such a log waits for a rolling upgrade, which would stop at a node that is down.
+	 */
+	private boolean isNew(ReplicatedLog<?> log) {
+		HealthReason reason = this.health.reason(log);
+		return reason != null && reason.code() == HealthCode.NEW_LOG;
 	}
 
 	/** Operators need not notice a short outage of a database. */

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,12 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -75,9 +78,7 @@ class RolloutTests {
 	/** If its members have changed, an added log begins once all have it. */
 	@Test
 	void aLogThatTheLastNodeDoesNotHaveYetTakesNoNodeOutOfServiceEither() {
-		List<StorageFactory> storages = LongStream.rangeClosed(0, 3)
-			.mapToObj((pid) -> (StorageFactory) new MemoryStorageFactory("node-" + pid, 1))
-			.toList();
+		List<StorageFactory> storages = storagesByPid();
 		LongStream.of(1, 2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
 		for (MemberChange change : List.of(MemberChange.removing(3), MemberChange.adding(3))) {
 			assertThat(this.others.get(1).changeMembers(change, PATIENCE)).succeedsWithin(PATIENCE);
@@ -106,9 +107,7 @@ class RolloutTests {
 	/** The nodes that have it know about entries, and most do not have it yet. */
 	@Test
 	void aReleaseThatWasTakenBackIsRolledOutAgain() {
-		List<StorageFactory> storages = LongStream.rangeClosed(0, 3)
-			.mapToObj((pid) -> (StorageFactory) new MemoryStorageFactory("node-" + pid, 1))
-			.toList();
+		List<StorageFactory> storages = storagesByPid();
 		LongStream.of(1, 2, 3)
 			.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
 		assertThat(this.others.get(0).log(NewVersion.added()).append("before")).succeedsWithin(PATIENCE);
@@ -125,6 +124,42 @@ class RolloutTests {
 			assertThat(node.log(NewVersion.added()).append("after")).succeedsWithin(PATIENCE);
 			assertThat(node.log(NewVersion.added()).indexes().decided()).isEqualTo(2);
 		});
+	}
+
+	/** As a projection does that can't compare its position with the log yet. */
+	@Test
+	void aListenerThatWaitsIsOnlyDownOnceItsLogHasStarted() {
+		List<StorageFactory> storages = storagesByPid();
+		LongStream.of(1, 2, 3)
+			.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
+		// The decision about the first is written with the second.
+		assertThat(this.others.get(0).log(NewVersion.added()).append("before")).succeedsWithin(PATIENCE);
+		assertThat(this.others.get(0).log(NewVersion.added()).append("again")).succeedsWithin(PATIENCE);
+		stopTheOthers();
+		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
+
+		this.contextRunner.withConfiguration(AutoConfigurations.of(ListenersHealthContributorAutoConfiguration.class))
+			.withBean(StorageFactory.class, () -> storages.get(1))
+			.run((context) -> {
+				OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
+				ListenersHealthIndicator listeners = context.getBean(ListenersHealthIndicator.class);
+				awaitWaitingListener(node.log(NewVersion.added()), node.tolerance());
+				await().untilAsserted(() -> assertThat(listeners.health()).returns(Status.UP, Health::getStatus));
+
+				stopTheOthers();
+				LongStream.of(2, 3)
+					.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
+				assertThat(node.log(NewVersion.added()).append("after")).succeedsWithin(PATIENCE);
+				await().untilAsserted(() -> assertThat(listeners.health()).returns(Status.DOWN, Health::getStatus));
+			});
+	}
+
+	private static void awaitWaitingListener(ReplicatedLog<String> log, Duration time) {
+		log.follow(0, (entry) -> {
+			throw new IllegalStateException("not yet");
+		}, FollowOptions.DEFAULT.retrying(Duration.ofMillis(100), Duration.ofMillis(100)));
+		await().untilAsserted(() -> assertThat(log.subscriptions()).singleElement()
+			.satisfies((status) -> assertThat(status.since()).isBefore(Instant.now().minus(time))));
 	}
 
 	/** It would wait permanently, and its operator would notice nothing. */
@@ -166,6 +201,12 @@ class RolloutTests {
 					assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 				});
 			});
+	}
+
+	private static List<StorageFactory> storagesByPid() {
+		return LongStream.rangeClosed(0, 3)
+			.mapToObj((pid) -> (StorageFactory) new MemoryStorageFactory("node-" + pid, 1))
+			.toList();
 	}
 
 	private void start(long pid, EntryType<?>... logs) {
