@@ -134,7 +134,8 @@ final class ConfigurationEnd extends Change<Void> {
 	}
 
 	private boolean mayBegin() {
-		if (answer().isDone() || !this.barriers.stream().allMatch(CompletableFuture::isDone)) {
+		// In this order, as an answer cancels the barriers, which then count as done.
+		if (!this.barriers.stream().allMatch(CompletableFuture::isDone) || answer().isDone()) {
 			return false;
 		}
 		this.begun = true;
