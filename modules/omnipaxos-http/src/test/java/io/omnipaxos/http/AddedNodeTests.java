@@ -133,13 +133,11 @@ class AddedNodeTests {
 		stop();
 
 		startThreeAndFour("present-", strange);
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(30))
-			.untilAsserted(
-					() -> assertThat(this.nodes.get(0).changeMembers(MemberChange.adding(4), Duration.ofMillis(500)))
-						.failsWithin(Duration.ofSeconds(30))
-						.withThrowableThat()
-						.withMessageContaining("that node has another log"));
+		// Only the first request gets an answer: afterwards, that node refuses this one.
+		assertThat(this.nodes.get(0).changeMembers(MemberChange.adding(4), Duration.ofSeconds(20)))
+			.failsWithin(Duration.ofSeconds(30))
+			.withThrowableThat()
+			.withMessageContaining("that node has another log");
 		for (int i = 0; i < 20; i++) {
 			assertThat(this.nodes.get(i % 3).log(TYPE).append("entry " + i)).succeedsWithin(Duration.ofSeconds(30));
 		}
