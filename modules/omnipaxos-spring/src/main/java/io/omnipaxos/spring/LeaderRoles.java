@@ -12,6 +12,7 @@ import io.omnipaxos.spring.internal.BeanClasses;
 import io.omnipaxos.spring.internal.LeaderRole;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -22,7 +23,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * The roles of an application's {@link OnLeader @OnLeader} methods. They are requested
- * while the application runs, also for beans that are created later.
+ * while the application runs, also for beans that are created later. A role that a parent
+ * context requests is left to that one: only one of them could get it.
  */
 final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 
@@ -71,7 +73,15 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 	@Override
 	public void start() {
 		this.running = true;
-		this.names.forEach(this::role);
+		this.names.stream().filter((name) -> parentWith(name) == null).forEach(this::role);
+	}
+
+	/** Returns the roles of a parent context, if they have one with the same locks. */
+	private @Nullable LeaderRoles parentWith(String name) {
+		BeanFactory above = this.beans.getParentBeanFactory();
+		LeaderRoles parent = (above != null) ? above.getBeanProvider(LeaderRoles.class).getIfAvailable() : null;
+		return (parent != null && parent.names.contains(name)
+				&& parent.locks.getObject().equals(this.locks.getObject())) ? parent : null;
 	}
 
 	private LeaderRole role(String name) {
@@ -81,6 +91,10 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 
 	/** Runs an action if this node has a role, and otherwise returns another result. */
 	@Nullable Object run(OnLeaderMethod method, LeaderRole.Work work) throws Throwable {
+		LeaderRoles parent = this.running ? parentWith(method.role()) : null;
+		if (parent != null) {
+			return parent.run(method, work);
+		}
 		LeaderRole role = this.running ? role(method.role()) : this.roles.get(method.role());
 		return (role != null) ? role.run(method.interrupt(), method.notRun(), work) : method.notRun();
 	}

@@ -33,7 +33,9 @@ import java.lang.annotation.Target;
 public @interface OnLeader {
 
 	/**
-	 * Role that the node has to have. Methods of the same role run on the same node.
+	 * Role that the node has to have. Methods of the same role run on the same node,
+	 * except in sibling contexts: these need different roles, unless their parent has a
+	 * method of that role.
 	 */
 	String value() default "leader";
 

@@ -264,6 +264,21 @@ class OnLeaderTests {
 		assertThat(start(child, 0, OnLeaderConfiguration.class).getBean(Work.class).answer("a", null)).isPresent();
 	}
 
+	/** If both asked for it, the methods of the loser would run on no node. */
+	@Test
+	void aChildContextSharesARoleWithItsParent() {
+		AnnotationConfigApplicationContext parent = start(0, Work.class);
+		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
+		child.setParent(parent);
+		Work ofChild = start(child, 0, Work.class).getBean(Work.class);
+		Work ofParent = parent.getBean(Work.class);
+
+		assertThat(ofChild.answer("a", null)).isPresent().isEqualTo(ofParent.answer("a", null));
+		child.close();
+		assertThat(ofChild.answer("b", null)).isEmpty();
+		assertThat(ofParent.answer("b", null)).isPresent();
+	}
+
 	static class Work {
 
 		private final List<String> seen = new CopyOnWriteArrayList<>();
