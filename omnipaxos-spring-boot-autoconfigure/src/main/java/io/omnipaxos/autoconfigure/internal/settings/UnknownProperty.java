@@ -155,9 +155,11 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			return PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(this.name));
 		}
 
+		/** A longer prefix, such as {@code omnipaxos-ui}, is no typing error. */
 		boolean resemblesPrefix() {
 			String letters = lettersOf(this.name);
-			return letters.length() > PREFIX.length() && edits(letters.substring(0, PREFIX.length()), PREFIX) <= TYPO;
+			return letters.length() > PREFIX.length() && !this.name.getElement(0, Form.UNIFORM).startsWith(PREFIX)
+					&& edits(letters.substring(0, PREFIX.length()), PREFIX) <= TYPO;
 		}
 
 		/**

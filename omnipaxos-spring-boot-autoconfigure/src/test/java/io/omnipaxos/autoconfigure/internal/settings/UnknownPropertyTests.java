@@ -59,7 +59,7 @@ class UnknownPropertyTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "omnipaxos-demo.discovery", "omnipaxos-demo.server.pid", "omnibus.cluster.name", "omni" })
+	@ValueSource(strings = { "omnipaxos-ui.config-file", "OMNIPAXOS1_SERVER_PID", "omnitaxes.discovery", "omni" })
 	void theKeysOfTheApplicationMayResembleThePrefix(String key) {
 		assertThat(UnknownProperty.in(environment(key, "1"))).isEmpty();
 	}
