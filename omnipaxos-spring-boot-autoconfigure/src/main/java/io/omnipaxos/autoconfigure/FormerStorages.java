@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -52,6 +54,11 @@ final class FormerStorages {
 
 	private static final String DATA_SOURCE = "spring.datasource";
 
+	/** Names that show logs in a directory that can't be opened. */
+	private static final Pattern OF_FILES = Pattern.compile("log-\\d+");
+
+	private static final Pattern OF_ROCKSDB = Pattern.compile("\\d+\\.(log|sst)");
+
 	private static final boolean connects = ClassUtils.isPresent(
 			"org.springframework.boot.jdbc.autoconfigure.DataSourceProperties", FormerStorages.class.getClassLoader());
 
@@ -73,6 +80,7 @@ final class FormerStorages {
 	 * @param formation its mode. If the settings have no node ID, they may have had one
 	 * before
 	 * @throws LogsElsewhereException if that is empty, and its logs are in another
+	 * @throws StorageException if that is empty, and logs in a directory can't be read
 	 */
 	void check(StorageFactory storage, NodeId node, ClusterFormation formation) {
 		String cluster = this.properties.cluster().name();
@@ -140,7 +148,7 @@ final class FormerStorages {
 		Path log = Path.of("data", "omnipaxos", applicationName().folder(), "log");
 		if (Files.isDirectory(log)) {
 			places.add(new Place("the directory " + log, "move them to one disk, as docs/moving.md describes", true,
-					() -> ownerIn(log, FileNodeData::ownerOfLogs)));
+					() -> ownerIn(log, OF_FILES, FileNodeData::ownerOfLogs)));
 		}
 		return places;
 	}
@@ -193,17 +201,17 @@ final class FormerStorages {
 							+ " @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none for that" + " URL",
 					false, () -> ownerAt(url)));
 		}
-		addDirectory(places, Type.FILE, "file", FileNodeData::ownerOfLogs);
+		addDirectory(places, Type.FILE, "file", OF_FILES, FileNodeData::ownerOfLogs);
 		// A method reference would need RocksDB on every class path.
-		addDirectory(places, Type.ROCKSDB, "rocksdb", (directory) -> RocksDbNodeData.ownerOfLogs(directory));
+		addDirectory(places, Type.ROCKSDB, "rocksdb", OF_ROCKSDB, (path) -> RocksDbNodeData.ownerOfLogs(path));
 		return places;
 	}
 
-	private void addDirectory(List<Place> places, Type type, String name, Reading reading) {
+	private void addDirectory(List<Place> places, Type type, String name, Pattern logs, Reading reading) {
 		String path = property("omnipaxos.storage.%s.path".formatted(name));
 		if (path != null && this.properties.storage().type() != type && Files.isDirectory(Path.of(path))) {
 			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name), true,
-					() -> ownerIn(Path.of(path), reading)));
+					() -> ownerIn(Path.of(path), logs, reading)));
 		}
 	}
 
@@ -212,12 +220,20 @@ final class FormerStorages {
 		return value.toString().isBlank() ? null : value.toString().strip();
 	}
 
-	private static Optional<NodeIdentity> ownerIn(Path directory, Reading reading) {
+	private static Optional<NodeIdentity> ownerIn(Path directory, Pattern logs, Reading reading) {
 		try {
 			return reading.ownerOfLogs(directory);
 		}
 		catch (StorageException | LinkageError ex) {
-			logger.debug("Can't look for logs in {}", directory, ex);
+			String[] names = directory.toFile().list();
+			if (names == null || Stream.of(names).anyMatch(logs.asMatchPredicate())) {
+				String cause = (ex instanceof LinkageError) ? "org.rocksdb:rocksdbjni is missing, or can't be loaded"
+						: ex.getMessage();
+				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
+						+ " To start without them, rename that directory. It can't be read: %s")
+					.formatted(directory, cause), ex);
+			}
+			logger.debug("There are no logs in {}", directory, ex);
 			return Optional.empty();
 		}
 	}

@@ -1,5 +1,7 @@
 package io.omnipaxos.autoconfigure;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -101,9 +104,7 @@ class FormerStoragesTests {
 	@ValueSource(strings = { "file", "rocksdb" })
 	void anotherTypeWhileTheFormerReleaseRunsAndAfterwards(String type) {
 		Path logs = this.directory.resolve("logs");
-		ApplicationContextRunner both = this.release
-			.withConfiguration(AutoConfigurations.of(OmniPaxosRocksDbStorageAutoConfiguration.class))
-			.withPropertyValues("omnipaxos.storage.%s.path=%s".formatted(type, logs));
+		ApplicationContextRunner both = withDirectory(type, logs);
 		ApplicationContextRunner next = both.withPropertyValues("omnipaxos.storage.type=jdbc");
 		both.withPropertyValues("omnipaxos.storage.type=" + type).run((running) -> {
 			assertThat(running.getBean(OneLog.class).log.append("word")).succeedsWithin(OneLog.PATIENCE);
@@ -111,6 +112,27 @@ class FormerStoragesTests {
 			assertThat(running.getBean(OneLog.class).log.append("another")).succeedsWithin(OneLog.PATIENCE);
 		});
 		assertThatItIsRefused(next, "the directory " + logs);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "file,node", "rocksdb,CURRENT" })
+	void aDirectoryThatCannotBeReadDoesNotCountAsEmpty(String type, String damaged) throws IOException {
+		Path logs = this.directory.resolve("logs");
+		ApplicationContextRunner both = withDirectory(type, logs);
+		ApplicationContextRunner next = both.withPropertyValues("omnipaxos.storage.type=jdbc");
+		appendOne(both.withPropertyValues("omnipaxos.storage.type=" + type));
+		Files.writeString(logs.resolve(damaged), "damaged");
+
+		next.run((refused) -> assertThat(refused).getFailure()
+			.hasStackTraceContaining("the directory " + logs + " may have its logs"));
+		Files.move(logs, this.directory.resolve("renamed"));
+		Files.createDirectory(logs);
+		appendOne(next);
+	}
+
+	private ApplicationContextRunner withDirectory(String type, Path logs) {
+		return this.release.withConfiguration(AutoConfigurations.of(OmniPaxosRocksDbStorageAutoConfiguration.class))
+			.withPropertyValues("omnipaxos.storage.%s.path=%s".formatted(type, logs));
 	}
 
 	@Test
