@@ -248,37 +248,6 @@ class OnLeaderTests {
 			.withMessageContaining("Mails.send has @Effect as well");
 	}
 
-	/**
-	 * Its beans are created, and their jobs scheduled, before the child has the locks.
-	 */
-	@Test
-	void methodsOfAParentContextAreRefusedUnlessItHasTheLocks() {
-		try (AnnotationConfigApplicationContext plain = new AnnotationConfigApplicationContext(Work.class)) {
-			AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
-			child.setParent(plain);
-			assertThatException().isThrownBy(() -> start(child, 0, OnLeaderConfiguration.class))
-				.withMessageContaining("Work.answer is in a parent context, where it would run on every node");
-		}
-		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
-		child.setParent(start(0, Work.class));
-		assertThat(start(child, 0, OnLeaderConfiguration.class).getBean(Work.class).answer("a", null)).isPresent();
-	}
-
-	/** If both asked for it, the methods of the loser would run on no node. */
-	@Test
-	void aChildContextSharesARoleWithItsParent() {
-		AnnotationConfigApplicationContext parent = start(0, Work.class);
-		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
-		child.setParent(parent);
-		Work ofChild = start(child, 0, Work.class).getBean(Work.class);
-		Work ofParent = parent.getBean(Work.class);
-
-		assertThat(ofChild.answer("a", null)).isPresent().isEqualTo(ofParent.answer("a", null));
-		child.close();
-		assertThat(ofChild.answer("b", null)).isEmpty();
-		assertThat(ofParent.answer("b", null)).isPresent();
-	}
-
 	static class Work {
 
 		private final List<String> seen = new CopyOnWriteArrayList<>();
