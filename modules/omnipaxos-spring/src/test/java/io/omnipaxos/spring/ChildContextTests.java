@@ -2,6 +2,8 @@ package io.omnipaxos.spring;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.OnLeaderTests.Work;
@@ -20,7 +22,9 @@ class ChildContextTests {
 
 	private final LocalCluster cluster = new LocalCluster(ClusterLocks.log());
 
-	private final ClusterLocks locks = ClusterLocks.on(this.cluster.node(0));
+	private final List<ClusterLocks> locks = IntStream.range(0, 3)
+		.mapToObj((node) -> ClusterLocks.on(this.cluster.node(node)))
+		.toList();
 
 	private final Deque<AnnotationConfigApplicationContext> contexts = new ArrayDeque<>();
 
@@ -78,7 +82,7 @@ class ChildContextTests {
 	}
 
 	private AnnotationConfigApplicationContext start(AnnotationConfigApplicationContext context, Class<?>... beans) {
-		context.registerBean(ClusterLocks.class, () -> this.locks);
+		context.registerBean(ClusterLocks.class, () -> this.locks.get(0));
 		context.register(beans);
 		this.contexts.push(context);
 		context.refresh();
