@@ -145,8 +145,9 @@ final class FormerStorages {
 	/** Returns all places, and the log of the instances on this machine. */
 	private List<Place> withSharedDirectory() {
 		List<Place> places = places();
-		Path log = Path.of("data", "omnipaxos", applicationName().folder(), "log");
-		if (Files.isDirectory(log)) {
+		Path folder = Path.of("data", "omnipaxos", applicationName().folder());
+		Path log = folder.resolve("log");
+		if (Files.isDirectory(folder) && mayBeDirectory(log)) {
 			places.add(new Place("the directory " + log, "move them to one disk, as docs/moving.md describes", true,
 					() -> ownerIn(log, OF_FILES, FileNodeData::ownerOfLogs)));
 		}
@@ -209,10 +210,15 @@ final class FormerStorages {
 
 	private void addDirectory(List<Place> places, Type type, String name, Pattern logs, Reading reading) {
 		String path = property("omnipaxos.storage.%s.path".formatted(name));
-		if (path != null && this.properties.storage().type() != type && Files.isDirectory(Path.of(path))) {
+		if (path != null && this.properties.storage().type() != type && mayBeDirectory(Path.of(path))) {
 			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name), true,
 					() -> ownerIn(Path.of(path), logs, reading)));
 		}
+	}
+
+	/** Without the permission to enter its parent, that is not known. */
+	private static boolean mayBeDirectory(Path path) {
+		return Files.isDirectory(path) || (!Files.exists(path) && !Files.notExists(path));
 	}
 
 	private @Nullable String property(String name) {
@@ -227,10 +233,10 @@ final class FormerStorages {
 		catch (StorageException | LinkageError ex) {
 			String[] names = directory.toFile().list();
 			if (names == null || Stream.of(names).anyMatch(logs.asMatchPredicate())) {
-				String cause = (ex instanceof LinkageError) ? "org.rocksdb:rocksdbjni is missing, or can't be loaded"
+				String cause = (ex instanceof LinkageError) ? "that needs org.rocksdb:rocksdbjni on the class path"
 						: ex.getMessage();
 				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
-						+ " To start without them, rename that directory. It can't be read: %s")
+						+ " Make it readable, or rename it to start without them. It can't be read: %s")
 					.formatted(directory, cause), ex);
 			}
 			logger.debug("There are no logs in {}", directory, ex);
