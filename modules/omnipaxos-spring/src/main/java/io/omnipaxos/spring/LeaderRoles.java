@@ -23,8 +23,7 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * The roles of an application's {@link OnLeader @OnLeader} methods. They are requested
- * while the application runs, also for beans that are created later. A role that a parent
- * context requests is left to that one: only one of them could get it.
+ * while the application runs, also for beans that are created later.
  */
 final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 
@@ -50,7 +49,7 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 	/**
 	 * Runs before the node starts, which only has locks if they are requested by then.
 	 * @throws IllegalStateException if a method can't be intercepted, because its bean
-	 * was created by a parent context
+	 * was created by a parent context, or if a parent requests the same role
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -62,26 +61,38 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 								+ " has the locks");
 			});
 		}
-		BeanClasses.of(this.beans)
-			.values()
-			.forEach((type) -> OnLeaderMethod.in(type).forEach((method) -> this.names.add(method.role())));
+		BeanClasses.of(this.beans).forEach((bean, type) -> {
+			if (this.beans.containsLocalBean(bean)) {
+				OnLeaderMethod.in(type).forEach((method) -> this.names.add(method.role()));
+			}
+		});
 		if (!this.names.isEmpty()) {
-			this.locks.getObject();
+			checkNoAncestorCompetes(this.locks.getObject());
 		}
+	}
+
+	/** Only one context gets a role, and the methods of the other would run nowhere. */
+	private void checkNoAncestorCompetes(ClusterLocks own) {
+		for (LeaderRoles above = parent(); above != null; above = above.parent()) {
+			for (String name : above.names) {
+				if (this.names.contains(name) && above.locks.getObject().equals(own)) {
+					throw new IllegalStateException(("A context and its parent both have @OnLeader methods of the role"
+							+ " '%s', and only one of them could run its methods. Name another role in one of them")
+						.formatted(name));
+				}
+			}
+		}
+	}
+
+	private @Nullable LeaderRoles parent() {
+		BeanFactory parent = this.beans.getParentBeanFactory();
+		return (parent != null) ? parent.getBeanProvider(LeaderRoles.class).getIfAvailable() : null;
 	}
 
 	@Override
 	public void start() {
 		this.running = true;
-		this.names.stream().filter((name) -> parentWith(name) == null).forEach(this::role);
-	}
-
-	/** Returns the roles of a parent context, if they have one with the same locks. */
-	private @Nullable LeaderRoles parentWith(String name) {
-		BeanFactory above = this.beans.getParentBeanFactory();
-		LeaderRoles parent = (above != null) ? above.getBeanProvider(LeaderRoles.class).getIfAvailable() : null;
-		return (parent != null && parent.names.contains(name)
-				&& parent.locks.getObject().equals(this.locks.getObject())) ? parent : null;
+		this.names.forEach(this::role);
 	}
 
 	private LeaderRole role(String name) {
@@ -91,10 +102,6 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 
 	/** Runs an action if this node has a role, and otherwise returns another result. */
 	@Nullable Object run(OnLeaderMethod method, LeaderRole.Work work) throws Throwable {
-		LeaderRoles parent = this.running ? parentWith(method.role()) : null;
-		if (parent != null) {
-			return parent.run(method, work);
-		}
 		LeaderRole role = this.running ? role(method.role()) : this.roles.get(method.role());
 		return (role != null) ? role.run(method.interrupt(), method.notRun(), work) : method.notRun();
 	}

@@ -33,9 +33,9 @@ import java.lang.annotation.Target;
 public @interface OnLeader {
 
 	/**
-	 * Role that the node has to have. Methods of the same role run on the same node,
-	 * except in sibling contexts: these need different roles, unless their parent has a
-	 * method of that role.
+	 * Role that the node has to have. Methods of the same role run on the same node. They
+	 * must be in one application context: a child with a role of its parent does not
+	 * start, and of two siblings, only one runs its methods.
 	 */
 	String value() default "leader";
 

@@ -3,16 +3,21 @@ package io.omnipaxos.spring;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.OnLeaderTests.Work;
+import io.omnipaxos.spring.integration.LeaderEvents;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.integration.channel.DirectChannel;
+import org.springframework.integration.endpoint.EventDrivenConsumer;
+import org.springframework.integration.handler.BridgeHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -57,18 +62,37 @@ class ChildContextTests {
 		assertThat(child.getBean(Work.class).answer("a", null)).isPresent();
 	}
 
-	/** If both asked for it, the methods of the loser would run on no node. */
+	/** The methods of the loser would run on no node. */
 	@Test
-	void aChildSharesARoleWithItsParent() {
+	void aChildWithARoleOfItsParentIsRefused() {
 		ApplicationContext parent = parentWithWork();
-		AnnotationConfigApplicationContext child = childOf(parent, OnLeaderConfiguration.class, Work.class);
-		Work ofParent = parent.getBean(Work.class);
-		Work ofChild = child.getBean(Work.class);
 
-		assertThat(ofChild.answer("a", null)).isPresent().isEqualTo(ofParent.answer("a", null));
-		child.close();
-		assertThat(ofChild.answer("b", null)).isEmpty();
-		assertThat(ofParent.answer("b", null)).isPresent();
+		assertThatException().isThrownBy(() -> childOf(parent, OnLeaderConfiguration.class, Work.class))
+			.withMessageContaining("both have @OnLeader methods of the role 'work'");
+		assertThat(parent.getBean(Work.class).answer("a", null)).isPresent();
+	}
+
+	@Test
+	void aChildRunsTheMethodsOfItsOwnRoles() {
+		ApplicationContext child = childOf(parentWithWork(), OnLeaderConfiguration.class, Report.class);
+
+		assertThat(child.getBean(Report.class).write()).isPresent();
+		assertThat(child.getBean(Work.class).answer("a", null)).isPresent();
+	}
+
+	@Test
+	void anEndpointWithARoleOfTheParentIsRefused() {
+		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
+		child.setParent(parentWithWork());
+		child.registerBean(EventDrivenConsumer.class, () -> {
+			EventDrivenConsumer endpoint = new EventDrivenConsumer(new DirectChannel(), new BridgeHandler());
+			endpoint.setRole("work");
+			return endpoint;
+		});
+
+		assertThatException().isThrownBy(() -> start(child, OnLeaderConfiguration.class, LeaderEvents.class))
+			.havingRootCause()
+			.withMessageContaining("has the role 'work' of a parent context");
 	}
 
 	private ApplicationContext parentWithWork() {
@@ -87,6 +111,15 @@ class ChildContextTests {
 		this.contexts.push(context);
 		context.refresh();
 		return context;
+	}
+
+	static class Report {
+
+		@OnLeader("report")
+		Optional<String> write() {
+			return Optional.of("written");
+		}
+
 	}
 
 }

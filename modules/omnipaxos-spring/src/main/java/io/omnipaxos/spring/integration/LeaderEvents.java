@@ -49,7 +49,11 @@ public final class LeaderEvents implements SmartLifecycle, BeanFactoryAware {
 		this.beans = (ConfigurableListableBeanFactory) beans;
 	}
 
-	/** Prevents endpoints from starting on nodes that don't have their role. */
+	/**
+	 * Prevents endpoints from starting on nodes that don't have their role.
+	 * @throws IllegalStateException if that is a role of a parent context, whose events
+	 * don't reach this one
+	 */
 	@Override
 	public void start() {
 		this.running = true;
@@ -60,9 +64,24 @@ public final class LeaderEvents implements SmartLifecycle, BeanFactoryAware {
 				.filter((endpoint) -> endpoint.getRole() != null)
 				.toList();
 			Set<String> named = endpoints.isEmpty() ? Set.of() : namedIn(this.beans);
+			if (!named.isEmpty()
+					&& this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent) {
+				checkNoneHas(namedIn(parent), endpoints);
+			}
 			endpoints.stream()
 				.filter((endpoint) -> named.contains(endpoint.getRole()))
 				.forEach((endpoint) -> endpoint.setAutoStartup(false));
+		}
+	}
+
+	private static void checkNoneHas(Set<String> rolesOfParent, List<AbstractEndpoint> endpoints) {
+		for (AbstractEndpoint endpoint : endpoints) {
+			if (rolesOfParent.contains(endpoint.getRole())) {
+				throw new IllegalStateException(
+						("The endpoint %s has the role '%s' of a parent context, and would never"
+								+ " start. Define it there, or give it the role of an @OnLeader method of its own context")
+							.formatted(endpoint, endpoint.getRole()));
+			}
 		}
 	}
 
