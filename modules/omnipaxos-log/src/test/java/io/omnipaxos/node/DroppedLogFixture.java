@@ -43,6 +43,9 @@ abstract class DroppedLogFixture {
 	/** How often node 3 has asked the {@link #SLOW} node how it is. */
 	final AtomicInteger questions = new AtomicInteger();
 
+	/** Whether these questions are lost, and not those of other nodes. */
+	volatile boolean losesQuestions;
+
 	ClusterConfig found = this.cluster.config();
 
 	Duration replaceAfter = Duration.ofSeconds(10);
@@ -98,15 +101,14 @@ abstract class DroppedLogFixture {
 		LongStream.of(pids).forEach((pid) -> this.cluster.start(new NodeId(pid), this.found));
 	}
 
-	private void count(Envelope envelope) {
+	private boolean isLost(String log, Envelope envelope) {
 		if (envelope.from().value() == 3 && envelope.to().value() == SLOW
 				&& envelope.message() instanceof Question question && question.topic().equals("members")) {
 			this.questions.incrementAndGet();
+			if (this.losesQuestions) {
+				return true;
+			}
 		}
-	}
-
-	private boolean isLost(String log, Envelope envelope) {
-		count(envelope);
 		boolean ofNode = envelope.message() instanceof Question || envelope.message() instanceof Answer;
 		return envelope.to().value() == SLOW && this.lost.test(ofNode ? QUESTIONS : log);
 	}

@@ -150,6 +150,30 @@ class LastVoterTests extends DroppedLogFixture {
 		awaitMissing(SLOW);
 	}
 
+	/** The leader of the other log knows that the successor has a copy. */
+	@Test
+	void theLastVoterOfALogWaitsForANewVoterThatOnlyAnswersOthers() {
+		rollBackToOneNode();
+		joinWithoutACopy(WISHES.name()::equals, 3, 4, 5);
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		assertWaits(handOver, 10);
+		this.losesQuestions = true;
+		assertWaits(handOver, 3);
+
+		this.lost = (log) -> false;
+		await().until(() -> {
+			if (node(3).log(TEXTS).isLeader()) {
+				node(4).log(TEXTS).tryBecomeLeader();
+			}
+			return node(3).log(TEXTS).status().learner();
+		});
+		assertWaits(handOver, 2);
+		this.losesQuestions = false;
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
 	@Test
 	void theLastVoterOfALogWaitsForASuccessorThatIsCutOff() {
 		cutOffSuccessor();

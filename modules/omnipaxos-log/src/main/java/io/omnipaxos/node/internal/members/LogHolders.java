@@ -180,8 +180,14 @@ final class LogHolders {
 	boolean isLeftBehind(Replica replica, ClusterConfig present) {
 		String log = replica.view().log();
 		boolean moves = replica.view().status().configuration().configurationId() >= present.configurationId()
-				|| answersOf(present.nodes()).stream().anyMatch((voter) -> voter.knows(log) && !voter.stops());
+				|| present.nodes().stream().anyMatch((voter) -> mayTakeOver(voter, log));
 		return !isKept(log) && (!moves || isOnDisks(replica) || replica.view().indexes().decided() == 0);
+	}
+
+	/** A new voter has answered the node that chose it, but perhaps not this one. */
+	private boolean mayTakeOver(NodeId voter, String log) {
+		Answer last = this.answers.getOrDefault(voter, this.context.survey().heard().get(voter));
+		return (last != null) ? last.knows(log) && !last.stops() : this.context.isConnected(voter);
 	}
 
 	/**
