@@ -145,9 +145,8 @@ final class FormerStorages {
 	/** Returns all places, and the log of the instances on this machine. */
 	private List<Place> withSharedDirectory() {
 		List<Place> places = places();
-		Path folder = Path.of("data", "omnipaxos", applicationName().folder());
-		Path log = folder.resolve("log");
-		if (Files.isDirectory(folder) && mayBeDirectory(log)) {
+		Path log = Path.of("data", "omnipaxos", applicationName().folder(), "log");
+		if (mayBeDirectory(log)) {
 			places.add(new Place("the directory " + log, "move them to one disk, as docs/moving.md describes", true,
 					() -> ownerIn(log, OF_FILES, FileNodeData::ownerOfLogs)));
 		}
@@ -218,7 +217,14 @@ final class FormerStorages {
 
 	/** Without the permission to enter its parent, that is not known. */
 	private static boolean mayBeDirectory(Path path) {
-		return Files.isDirectory(path) || (!Files.exists(path) && !Files.notExists(path));
+		Path seen = nearestVisible(path);
+		return Files.isDirectory(seen) && (seen.equals(path) || !Files.isExecutable(seen));
+	}
+
+	/** Returns a path if it can be seen, otherwise the nearest parent that can. */
+	private static Path nearestVisible(Path path) {
+		Path parent = path.getParent();
+		return (parent == null || Files.exists(path)) ? path : nearestVisible(parent);
 	}
 
 	private @Nullable String property(String name) {
@@ -236,8 +242,9 @@ final class FormerStorages {
 				String cause = (ex instanceof LinkageError) ? "that needs org.rocksdb:rocksdbjni on the class path"
 						: ex.getMessage();
 				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
-						+ " Make it readable, or rename it to start without them. It can't be read: %s")
-					.formatted(directory, cause), ex);
+						+ " Make it readable. To start without them, rename it, or change the setting or the working"
+						+ " directory that leads there. It can't be read: %s")
+					.formatted(nearestVisible(directory), cause), ex);
 			}
 			logger.debug("There are no logs in {}", directory, ex);
 			return Optional.empty();
