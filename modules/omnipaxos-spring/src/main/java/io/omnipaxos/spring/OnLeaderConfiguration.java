@@ -15,7 +15,8 @@ import org.springframework.core.env.Environment;
 /**
  * Makes {@link OnLeader @OnLeader} work in an application that has a bean of type
  * {@link ClusterLocks}. Spring Boot configures it automatically. In other applications,
- * import it.
+ * import it. It only affects its own context: in a child context without it, the methods
+ * run on every node.
  *
  * @since 0.1.0
  */
