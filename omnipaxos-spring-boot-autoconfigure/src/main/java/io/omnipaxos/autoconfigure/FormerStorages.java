@@ -1,7 +1,11 @@
 package io.omnipaxos.autoconfigure;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -217,14 +221,18 @@ final class FormerStorages {
 
 	/** Without the permission to enter its parent, that is not known. */
 	private static boolean mayBeDirectory(Path path) {
-		Path seen = nearestVisible(path);
-		return Files.isDirectory(seen) && (seen.equals(path) || !Files.isExecutable(seen));
+		try {
+			return Files.readAttributes(path, BasicFileAttributes.class).isDirectory();
+		}
+		catch (IOException ex) {
+			return ex instanceof AccessDeniedException;
+		}
 	}
 
 	/** Returns a path if it can be seen, otherwise the nearest parent that can. */
 	private static Path nearestVisible(Path path) {
 		Path parent = path.getParent();
-		return (parent == null || Files.exists(path)) ? path : nearestVisible(parent);
+		return (parent == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) ? path : nearestVisible(parent);
 	}
 
 	private @Nullable String property(String name) {
@@ -242,9 +250,10 @@ final class FormerStorages {
 				String cause = (ex instanceof LinkageError) ? "that needs org.rocksdb:rocksdbjni on the class path"
 						: ex.getMessage();
 				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
-						+ " Make it readable. To start without them, rename it, or change the setting or the working"
-						+ " directory that leads there. It can't be read: %s")
-					.formatted(nearestVisible(directory), cause), ex);
+						+ " Let this process read and write it. To start without them, rename it, or change the"
+						+ " setting or the working directory that leads there. It can't be read: %s")
+					.formatted(nearestVisible(directory), Files.isExecutable(directory) ? cause : "access is denied"),
+						ex);
 			}
 			logger.debug("There are no logs in {}", directory, ex);
 			return Optional.empty();
