@@ -107,12 +107,7 @@ class RolloutTests {
 	/** The nodes that have it know about entries, and most do not have it yet. */
 	@Test
 	void aReleaseThatWasTakenBackIsRolledOutAgain() {
-		List<StorageFactory> storages = storagesByPid();
-		LongStream.of(1, 2, 3)
-			.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
-		assertThat(this.others.get(0).log(NewVersion.added()).append("before")).succeedsWithin(PATIENCE);
-		stopTheOthers();
-		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
+		List<StorageFactory> storages = rollBackAfter("before");
 
 		this.contextRunner.withBean(StorageFactory.class, () -> storages.get(1)).run((context) -> {
 			ReportedHealth.await(context, Status.UP, "code=new-log", "starts once nodes 2, 3 have it");
@@ -129,14 +124,8 @@ class RolloutTests {
 	/** As a projection does that can't compare its position with the log yet. */
 	@Test
 	void aListenerThatWaitsIsOnlyDownOnceItsLogHasStarted() {
-		List<StorageFactory> storages = storagesByPid();
-		LongStream.of(1, 2, 3)
-			.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
 		// The decision about the first is written with the second.
-		assertThat(this.others.get(0).log(NewVersion.added()).append("before")).succeedsWithin(PATIENCE);
-		assertThat(this.others.get(0).log(NewVersion.added()).append("again")).succeedsWithin(PATIENCE);
-		stopTheOthers();
-		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
+		List<StorageFactory> storages = rollBackAfter("before", "again");
 
 		this.contextRunner.withConfiguration(AutoConfigurations.of(ListenersHealthContributorAutoConfiguration.class))
 			.withBean(StorageFactory.class, () -> storages.get(1))
@@ -201,6 +190,19 @@ class RolloutTests {
 					assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 				});
 			});
+	}
+
+	/** Leaves node 1 stopped, and the others without the log that has the entries. */
+	private List<StorageFactory> rollBackAfter(String... entries) {
+		List<StorageFactory> storages = storagesByPid();
+		LongStream.of(1, 2, 3)
+			.forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old(), NewVersion.added()));
+		for (String entry : entries) {
+			assertThat(this.others.get(0).log(NewVersion.added()).append(entry)).succeedsWithin(PATIENCE);
+		}
+		stopTheOthers();
+		LongStream.of(2, 3).forEach((pid) -> start(pid, storages.get((int) pid), NewVersion.old()));
+		return storages;
 	}
 
 	private static List<StorageFactory> storagesByPid() {
