@@ -1,53 +1,29 @@
 package io.omnipaxos.autoconfigure;
 
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-import javax.sql.DataSource;
-
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.core.env.Environment;
-import org.springframework.jdbc.datasource.SimpleDriverDataSource;
-import org.springframework.util.ClassUtils;
 
+import io.omnipaxos.autoconfigure.FormerStorage.Kind;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.storage.file.FileNodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
-import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
 
 /**
- * Finds the existing logs of a node that would start with an empty storage: an additional
- * data source or a changed setting must not make it lose its data. Checks every place in
- * the application's settings that could hold them.
+ * Keeps a node from silently starting empty next to existing logs, as after an additional
+ * data source or a changed setting. It is refused if they are its own, and otherwise
+ * warns: it may have had another name or node ID.
  */
 final class FormerStorages {
 
@@ -56,128 +32,69 @@ final class FormerStorages {
 	/** The storage, if a setting or the class path has selected it, and not a bean. */
 	static final String CHOSEN = "omniPaxosStorageFactory";
 
-	private static final String DATA_SOURCE = "spring.datasource";
-
-	/** Names that show logs in a directory that can't be opened. */
-	private static final Pattern OF_FILES = Pattern.compile("log-\\d+");
-
-	private static final Pattern OF_ROCKSDB = Pattern.compile("\\d+\\.(log|sst)");
-
-	private static final boolean connects = ClassUtils.isPresent(
-			"org.springframework.boot.jdbc.autoconfigure.DataSourceProperties", FormerStorages.class.getClassLoader());
-
 	private final ListableBeanFactory beans;
 
 	private final Environment environment;
 
 	private final OmniPaxosProperties properties;
 
-	FormerStorages(ListableBeanFactory beans, Environment environment, OmniPaxosProperties properties) {
+	private final ClusterFormation formation;
+
+	private final StorageFactory storage;
+
+	FormerStorages(ListableBeanFactory beans, Environment environment, OmniPaxosProperties properties,
+			ClusterFormation formation, StorageFactory storage) {
 		this.beans = beans;
 		this.environment = environment;
 		this.properties = properties;
+		this.formation = formation;
+		this.storage = storage;
 	}
 
 	/**
 	 * Checks that a node does not leave its logs behind.
-	 * @param storage storage that it will use
-	 * @param formation its mode. If the settings have no node ID, they may have had one
-	 * before
-	 * @throws LogsElsewhereException if that is empty, and its logs are in another
-	 * @throws StorageException if that is empty, and logs in a directory can't be read
+	 * @throws LogsElsewhereException if its storage is empty, and its logs are in another
+	 * @throws StorageException if that is empty, and a directory that may have them can't
+	 * be read
 	 */
-	void check(StorageFactory storage, NodeId node, ClusterFormation formation) {
-		String cluster = this.properties.cluster().name();
-		ClusterMode mode = formation.mode();
-		if ((mode == ClusterMode.STATIC || mode == ClusterMode.NETWORK)
-				&& !storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
-			findShared(storage);
-		}
-		if (mode == ClusterMode.DATABASE) {
-			find(storage, (owner) -> true, (place, owner) -> "move them to the database, as docs/moving.md describes",
-					withSharedDirectory());
-		}
-		else if (mode == ClusterMode.NETWORK && !(storage instanceof MemoryStorageFactory)) {
-			// With a node ID, the default name was not that of the application.
-			find(storage, (owner) -> owner.cluster().equals(cluster) || owner.cluster().equals(formation.clusterName()),
-					(place, owner) -> place.directory() ? place.remedy() : withNodeId(owner), withSharedDirectory());
-		}
-		else if (this.beans.containsBean(CHOSEN) && this.properties.storage().type() != Type.MEMORY) {
-			find(storage, (owner) -> owner.cluster().equals(cluster) && owner.node().equals(node),
-					(place, owner) -> place.remedy());
-		}
-		else if (mode != ClusterMode.STATIC && !(storage instanceof MemoryStorageFactory)) {
-			find(storage, (owner) -> true, (place, owner) -> withNodeId(owner));
-		}
-	}
-
-	private static String withNodeId(NodeIdentity owner) {
-		return "set 'omnipaxos.server.pid' to %s, and 'omnipaxos.cluster.name' to '%s'".formatted(owner.node().value(),
-				owner.cluster());
-	}
-
-	/** Looks for the logs that instances have shared in a database, and not moved. */
-	private void findShared(StorageFactory storage) {
-		String cluster = applicationName().cluster();
-		String id = "database-" + cluster;
-		if (isUsed(storage) || isGivenUp(id, storage)) {
+	void check(NodeId node) {
+		if (hasNoStorage() || isUsed()) {
 			return;
 		}
-		for (String name : this.beans.getBeanNamesForType(DataSource.class, false, false)) {
-			if (hasSharedLogs(name, cluster)) {
-				throw new LogsElsewhereException("the shared tables of the data source '%s'".formatted(name), id,
-						"set 'omnipaxos.cluster.discovery' to 'database', without a node ID or a storage type. Or move"
-								+ " them, as docs/moving.md describes");
-			}
-		}
-	}
-
-	private boolean hasSharedLogs(String dataSource, String cluster) {
-		try (SharedStorage tables = new JdbcSharedStorage(this.beans.getBean(dataSource, DataSource.class), cluster)) {
-			return tables.logs().values().stream().anyMatch((log) -> log.moved() == null && tables.isUsed(log));
-		}
-		catch (BeansException | StorageException ex) {
-			logger.debug("Can't look for shared logs in the data source {}", dataSource, ex);
-			return false;
-		}
-	}
-
-	private ApplicationName applicationName() {
-		return ApplicationName.of(this.properties.cluster().name(), this.environment, this.beans);
-	}
-
-	/** Returns all places, and the log of the instances on this machine. */
-	private List<Place> withSharedDirectory() {
-		List<Place> places = places();
-		Path log = Path.of("data", "omnipaxos", applicationName().folder(), "log");
-		if (mayBeDirectory(log)) {
-			places.add(new Place("the directory " + log, "move them to one disk, as docs/moving.md describes", true,
-					() -> ownerIn(log, OF_FILES, FileNodeData::ownerOfLogs)));
-		}
-		return places;
-	}
-
-	private void find(StorageFactory storage, Predicate<NodeIdentity> own,
-			BiFunction<Place, NodeIdentity, String> remedy) {
-		find(storage, own, remedy, places());
-	}
-
-	private void find(StorageFactory storage, Predicate<NodeIdentity> own,
-			BiFunction<Place, NodeIdentity, String> remedy, List<Place> places) {
-		if (isUsed(storage)) {
+		List<FormerStorage> found = find();
+		// In the mode 'database', another instance may have written just now.
+		if (found.isEmpty() || isUsed()) {
 			return;
 		}
-		for (Place place : places) {
-			NodeIdentity found = place.owner().get().orElse(null);
-			if (found != null && own.test(found) && !isGivenUp(found.storageId(), storage)) {
-				throw new LogsElsewhereException(place.name(), found.storageId(), remedy.apply(place, found));
+		List<String> others = new ArrayList<>();
+		for (FormerStorage former : found) {
+			if (!mayBeOwn(former.kind())) {
+				others.add(former.name());
+				continue;
 			}
+			former.owner().get().filter((owner) -> !isGivenUp(owner.storageId())).ifPresent((owner) -> {
+				if (isOwn(former.kind(), owner, node)) {
+					throw new LogsElsewhereException(former.name(), owner.storageId(), remedy(former, owner));
+				}
+				others.add(former.name());
+			});
+		}
+		if (!others.isEmpty()) {
+			logger.warn("This node starts with an empty storage, and does not use the logs in {}. If it should, stop it"
+					+ " before it takes writes. Then restore the previous name and settings, or move the logs, as"
+					+ " docs/moving.md describes", String.join(", nor in ", others));
 		}
 	}
 
-	private static boolean isUsed(StorageFactory storage) {
+	/** An instance that follows the writer of a directory leaves the check to that. */
+	private boolean hasNoStorage() {
+		return mode() == ClusterMode.TEST
+				|| (mode() == ClusterMode.DIRECTORY && this.storage instanceof MemoryStorageFactory);
+	}
+
+	private boolean isUsed() {
 		try {
-			return !storage.usedLogs().isEmpty();
+			return !this.storage.usedLogs().isEmpty();
 		}
 		catch (StorageException ex) {
 			// There is a log, and the node will report what is wrong with it.
@@ -185,122 +102,63 @@ final class FormerStorages {
 		}
 	}
 
-	private boolean isGivenUp(String former, StorageFactory storage) {
-		return former.equals(storage.storageId()) || former.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)
+	private List<FormerStorage> find() {
+		ApplicationName name = ApplicationName.of(this.properties.cluster().name(), this.environment, this.beans);
+		List<FormerStorage> found = new ArrayList<>();
+		// A node in memory is always empty, so each start would wait for the databases.
+		if (mayBeOwn(Kind.NODE_TABLES) || mayBeOwn(Kind.SHARED_TABLES)) {
+			found.addAll(new FormerDatabases(this.beans, this.environment, name.cluster()).find());
+		}
+		found.addAll(new FormerDirectories(this.environment, this.properties.storage().type(), name).find());
+		found.removeIf((former) -> mode() == ClusterMode.DIRECTORY && former.kind() == Kind.SHARED_DIRECTORY);
+		return found;
+	}
+
+	private boolean mayBeOwn(Kind kind) {
+		boolean durable = mode() == ClusterMode.DATABASE
+				|| !this.storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
+		boolean fixedId = mode() == ClusterMode.STATIC;
+		return switch (kind) {
+			// With a fixed ID, memory may be what is left if no data source is selected.
+			case NODE_TABLES, NODE_DIRECTORY ->
+				fixedId ? this.beans.containsBean(CHOSEN) && this.properties.storage().type() != Type.MEMORY : durable;
+			case SHARED_TABLES -> durable;
+			// Developers start nodes with fixed IDs next to it.
+			case SHARED_DIRECTORY -> durable && !fixedId;
+			case OTHER_NAME -> false;
+		};
+	}
+
+	private boolean isOwn(Kind kind, NodeIdentity owner, NodeId node) {
+		if (kind == Kind.SHARED_TABLES || kind == Kind.SHARED_DIRECTORY) {
+			return true;
+		}
+		// With a node ID, the default name is not that of the application.
+		boolean named = owner.cluster().equals(this.properties.cluster().name());
+		return switch (mode()) {
+			case STATIC -> named && owner.node().equals(node);
+			case NETWORK -> named || owner.cluster().equals(this.formation.clusterName());
+			default -> true;
+		};
+	}
+
+	private boolean isGivenUp(String former) {
+		return former.equals(this.storage.storageId()) || former.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)
 				|| this.properties.storage().givenUp().contains(former);
 	}
 
-	private List<Place> places() {
-		List<Place> places = new ArrayList<>();
-		for (String name : this.beans.getBeanNamesForType(DataSource.class, false, false)) {
-			places.add(new Place("the database of the data source '%s'".formatted(name),
-					"set 'omnipaxos.storage.type' to 'jdbc', and annotate that data source, and no other, with"
-							+ " @OmniPaxosDataSource",
-					false, () -> ownerInBean(name)));
+	private String remedy(FormerStorage former, NodeIdentity owner) {
+		if (former.kind() == Kind.SHARED_TABLES || mode() == ClusterMode.STATIC
+				|| (mode() == ClusterMode.NETWORK && former.kind() != Kind.NODE_TABLES)) {
+			return former.remedy();
 		}
-		String url = property(DATA_SOURCE + ".url");
-		if (url != null && connects) {
-			places.add(new Place("the database of 'spring.datasource.url'",
-					"set 'omnipaxos.storage.type' to 'jdbc', and make any other data source a"
-							+ " @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none for that" + " URL",
-					false, () -> ownerAt(url)));
-		}
-		addDirectory(places, Type.FILE, "file", OF_FILES, FileNodeData::ownerOfLogs);
-		// A method reference would need RocksDB on every class path.
-		addDirectory(places, Type.ROCKSDB, "rocksdb", OF_ROCKSDB, (path) -> RocksDbNodeData.ownerOfLogs(path));
-		return places;
+		return (mode() == ClusterMode.DATABASE) ? "move them to the database, as docs/moving.md describes"
+				: "set 'omnipaxos.server.pid' to %s, and 'omnipaxos.cluster.name' to '%s'"
+					.formatted(owner.node().value(), owner.cluster());
 	}
 
-	private void addDirectory(List<Place> places, Type type, String name, Pattern logs, Reading reading) {
-		String path = property("omnipaxos.storage.%s.path".formatted(name));
-		if (path != null && this.properties.storage().type() != type && mayBeDirectory(Path.of(path))) {
-			places.add(new Place("the directory " + path, "set 'omnipaxos.storage.type' to '%s'".formatted(name), true,
-					() -> ownerIn(Path.of(path), logs, reading)));
-		}
-	}
-
-	/** Without the permission to enter its parent, that is not known. */
-	private static boolean mayBeDirectory(Path path) {
-		try {
-			return Files.readAttributes(path, BasicFileAttributes.class).isDirectory();
-		}
-		catch (IOException ex) {
-			return ex instanceof AccessDeniedException;
-		}
-	}
-
-	/** Returns a path if it can be seen, otherwise the nearest parent that can. */
-	private static Path nearestVisible(Path path) {
-		Path parent = path.getParent();
-		return (parent == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) ? path : nearestVisible(parent);
-	}
-
-	private @Nullable String property(String name) {
-		Object value = Binder.get(this.environment).bind(name, Object.class).orElse("");
-		return value.toString().isBlank() ? null : value.toString().strip();
-	}
-
-	private static Optional<NodeIdentity> ownerIn(Path directory, Pattern logs, Reading reading) {
-		try {
-			return reading.ownerOfLogs(directory);
-		}
-		catch (StorageException | LinkageError ex) {
-			String[] names = directory.toFile().list();
-			if (names == null || Stream.of(names).anyMatch(logs.asMatchPredicate())) {
-				String cause = (ex instanceof LinkageError) ? "that needs org.rocksdb:rocksdbjni on the class path"
-						: ex.getMessage();
-				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
-						+ " Let this process read and write it. To start without them, rename it, or change the"
-						+ " setting or the working directory that leads there. It can't be read: %s")
-					.formatted(nearestVisible(directory), Files.isExecutable(directory) ? cause : "access is denied"),
-						ex);
-			}
-			logger.debug("There are no logs in {}", directory, ex);
-			return Optional.empty();
-		}
-	}
-
-	private Optional<NodeIdentity> ownerInBean(String name) {
-		try {
-			return JdbcNodeData.ownerOfLogs(this.beans.getBean(name, DataSource.class));
-		}
-		catch (BeansException ex) {
-			logger.debug("Can't look for logs in the data source {}", name, ex);
-			return Optional.empty();
-		}
-	}
-
-	private Optional<NodeIdentity> ownerAt(String url) {
-		Path file = JdbcNodeData.fileOf(url);
-		if (file != null && !Files.exists(file)) {
-			// H2 would create it.
-			return Optional.empty();
-		}
-		// With the user name that Spring Boot uses for databases in memory.
-		DataSourceProperties settings = Binder.get(this.environment)
-			.bind(DATA_SOURCE, DataSourceProperties.class)
-			.get();
-		return JdbcNodeData
-			.ownerOfLogs(settings.initializeDataSourceBuilder().type(SimpleDriverDataSource.class).build());
-	}
-
-	/**
-	 * A place that may contain logs.
-	 *
-	 * @param name description for messages
-	 * @param remedy how to let the node use it, as the end of a sentence
-	 * @param directory whether it is a directory, and not a database
-	 * @param owner finds the owner of the logs, if there are any
-	 */
-	private record Place(String name, String remedy, boolean directory, Supplier<Optional<NodeIdentity>> owner) {
-	}
-
-	/** Looks into a directory, without creating a storage. */
-	@FunctionalInterface
-	private interface Reading {
-
-		Optional<NodeIdentity> ownerOfLogs(Path directory);
-
+	private ClusterMode mode() {
+		return this.formation.mode();
 	}
 
 }

@@ -111,7 +111,7 @@ public final class OmniPaxosAutoConfiguration {
 			throw new MissingTransportException(peers);
 		}
 		StorageFactory logStorage = storage.getIfAvailable(() -> noStorage(properties));
-		new FormerStorages(beans, environment, properties).check(logStorage, config.server().pid(), formation);
+		new FormerStorages(beans, environment, properties, formation, logStorage).check(config.server().pid());
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())

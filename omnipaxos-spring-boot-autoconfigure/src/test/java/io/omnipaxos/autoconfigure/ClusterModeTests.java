@@ -77,6 +77,8 @@ class ClusterModeTests {
 
 	private static final String APPLICATION = "modes";
 
+	private static final Path LOG = Path.of("data", "omnipaxos", APPLICATION, "log");
+
 	private static final Class<?>[] CONFIGURATIONS = Configurations
 		.getClasses(AutoConfigurations.of(OmniPaxosAutoConfiguration.class, OmniPaxosDiscoveryAutoConfiguration.class,
 				OmniPaxosNetworkAutoConfiguration.class, OmniPaxosDatabaseAutoConfiguration.class,
@@ -88,8 +90,9 @@ class ClusterModeTests {
 	private Path directory;
 
 	@AfterEach
-	void deleteTheSharedDirectory() throws IOException {
-		FileSystemUtils.deleteRecursively(Path.of("data", "omnipaxos", APPLICATION));
+	void deleteTheSharedDirectories() throws IOException {
+		FileSystemUtils.deleteRecursively(LOG.getParent());
+		FileSystemUtils.deleteRecursively(Path.of("data", "omnipaxos", "renamed"));
 	}
 
 	@ParameterizedTest
@@ -170,35 +173,56 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest("")).isEqualTo("1 modes Memory");
 	}
 
-	@Test
-	void logsInTheDatabaseAreNotLeftBehind() {
-		String url = "jdbc:h2:file:" + this.directory.resolve("shop");
-		DataSource database = new DriverManagerDataSource(url);
-		Consumer<GenericApplicationContext> beans = (context) -> context.registerBean(DataSource.class, () -> database);
-		String disk = "cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR/disk";
-		try (JdbcSharedStorage tables = new JdbcSharedStorage(database, APPLICATION)) {
-			tables.createTables();
-			tables.begin(1);
-			tables.register(List.of(new SharedLog("orders", 1, null, null)));
-			tables.append(List.of(new Append(Anchor.origin(1), 7, List.of())));
-
-			assertThatThrownBy(() -> outsideOfTheTest(disk, beans))
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR/disk | random modes File
+			server.pid=2 cluster.nodes=2 storage.type=file storage.file.path=DIR/disk    | 2 omnipaxos File
+			cluster.discovery=directory                                                  | 1 modes File
+			""")
+	void logsInTheDatabaseAreNotLeftBehind(String settings, String expected) {
+		DataSource database = database("shop");
+		try (JdbcSharedStorage tables = withSharedLog(database, APPLICATION)) {
+			assertThatThrownBy(() -> outsideOfTheTest(settings, using(database)))
 				.hasRootCauseInstanceOf(LogsElsewhereException.class);
 			tables.markMoved("file:/disk");
-			assertThat(outsideOfTheTest(disk, beans)).isEqualTo("random modes File");
+			assertThat(outsideOfTheTest(settings, using(database))).isEqualTo(expected);
 		}
+	}
+
+	@Test
+	void logsInTheDatabaseAreNotLeftBehindForAnotherDataSource() {
+		String settings = "cluster.discovery=database storage.jdbc.initialize-schema=always";
+		DataSource former = database("former");
+		Consumer<GenericApplicationContext> both = using(database("added"))
+			.andThen((context) -> context.registerBean("former", DataSource.class, () -> former));
+		withSharedLog(former, APPLICATION).close();
+
+		assertThatThrownBy(() -> outsideOfTheTest(settings, both)).rootCause()
+			.isInstanceOfSatisfying(LogsElsewhereException.class,
+					(refusal) -> assertThat(refusal.place()).contains("the data source 'former'"));
+		assertThat(outsideOfTheTest(settings, using(former))).isEqualTo("random modes LocalLogs");
+		assertThat(outsideOfTheTest(settings + " storage.given-up=database-modes", both))
+			.isEqualTo("random modes LocalLogs");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cluster.discovery=database", "cluster.discovery=directory",
+			"server.pid=2 cluster.nodes=2 storage.type=file storage.file.path=DIR/disk" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void logsInTheDatabaseUnderAnotherNameAreNamedInAWarning(String settings, CapturedOutput output) {
+		DataSource database = database("shop");
+		withSharedLog(database, "former").close();
+
+		outsideOfTheTest(settings + " cluster.name=modes", using(database));
+		assertThat(output.getOut().lines()).anySatisfy(
+				(line) -> assertThat(line).contains("WARN", "starts with an empty storage", "under the name 'former'"));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "cluster.discovery=database",
-			"cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR" })
+			"cluster.discovery=dns:localhost cluster.name=modes storage.type=file storage.file.path=DIR" })
 	void theLogOfThisMachineIsNotLeftBehindForAnEmptyStorage(String settings) {
-		try (StorageFactory files = new FileStorageFactory(Path.of("data", "omnipaxos", APPLICATION, "log"),
-				APPLICATION, new NodeId(1)); Storage log = files.open("orders")) {
-			log.load();
-			log.write(List.of(new StorageOp.Append(0,
-					List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1), Payload.EMPTY)))));
-
+		try (StorageFactory files = withLogOfThisMachine()) {
 			assertThatThrownBy(() -> outsideOfTheTest(settings), "while its writer runs")
 				.hasRootCauseInstanceOf(LogsElsewhereException.class);
 			assertThat(outsideOfTheTest(settings + " storage.given-up=" + files.storageId()))
@@ -206,6 +230,59 @@ class ClusterModeTests {
 		}
 
 		assertThatThrownBy(() -> outsideOfTheTest(settings)).hasRootCauseInstanceOf(LogsElsewhereException.class);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "server.pid=1 cluster.nodes=1",
+			"server.pid=1 cluster.nodes=1 storage.type=file storage.file.path=DIR",
+			"cluster.discovery=dns:localhost storage.type=memory", "cluster.discovery=database cluster.name=renamed",
+			"cluster.discovery=directory cluster.name=renamed" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void theLogOfThisMachineIsNamedInAWarningIfTheNodeMayNotBeMeantToHaveIt(String settings, CapturedOutput output) {
+		withLogOfThisMachine().close();
+
+		outsideOfTheTest(settings);
+		assertThat(output.getOut().lines())
+			.anySatisfy((line) -> assertThat(line).contains("WARN", "starts with an empty storage", LOG.toString()));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void theLogOfThisMachineIsNoReasonToWarnItsOwnNodeOrATest(CapturedOutput output) {
+		outsideOfTheTest("cluster.discovery=directory");
+		outsideOfTheTest("cluster.discovery=directory");
+		outsideOfTheTest("server.pid=1 cluster.nodes=1 storage.type=file storage.file.path=" + LOG);
+		withLogOfThisMachine().close();
+		node("server.pid=1 cluster.nodes=1");
+
+		assertThat(output).doesNotContain("the directory " + LOG);
+	}
+
+	private DataSource database(String name) {
+		return new DriverManagerDataSource("jdbc:h2:file:" + this.directory.resolve(name));
+	}
+
+	private static Consumer<GenericApplicationContext> using(DataSource database) {
+		return (context) -> context.registerBean(DataSource.class, () -> database, (bean) -> bean.setPrimary(true));
+	}
+
+	private static JdbcSharedStorage withSharedLog(DataSource database, String cluster) {
+		JdbcSharedStorage tables = new JdbcSharedStorage(database, cluster);
+		tables.createTables();
+		tables.begin(1);
+		tables.register(List.of(new SharedLog("orders", 1, null, null)));
+		tables.append(List.of(new Append(Anchor.origin(1), 7, List.of())));
+		return tables;
+	}
+
+	private static StorageFactory withLogOfThisMachine() {
+		StorageFactory files = new FileStorageFactory(LOG, "omnipaxos", new NodeId(1));
+		try (Storage log = files.open("orders")) {
+			log.load();
+			log.write(List.of(new StorageOp.Append(0,
+					List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1), Payload.EMPTY)))));
+		}
+		return files;
 	}
 
 	/** It would share the logs of the default name with every other such application. */

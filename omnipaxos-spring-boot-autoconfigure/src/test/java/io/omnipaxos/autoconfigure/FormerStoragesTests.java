@@ -130,6 +130,15 @@ class FormerStoragesTests {
 		appendOne(next);
 	}
 
+	@Test
+	void aLinkToAVolumeThatIsMissingDoesNotCountAsEmpty() throws IOException {
+		Path link = Files.createSymbolicLink(this.directory.resolve("link"), this.directory.resolve("volume"));
+		withDirectory("file", link.resolve("logs")).withPropertyValues("omnipaxos.storage.type=jdbc")
+			.run((refused) -> assertThat(refused).getFailure()
+				.hasStackTraceContaining("the directory " + link + " may have its logs")
+				.hasStackTraceContaining("it is a link whose target is missing"));
+	}
+
 	private ApplicationContextRunner withDirectory(String type, Path logs) {
 		return this.release.withConfiguration(AutoConfigurations.of(OmniPaxosRocksDbStorageAutoConfiguration.class))
 			.withPropertyValues("omnipaxos.storage.%s.path=%s".formatted(type, logs));
@@ -169,10 +178,11 @@ class FormerStoragesTests {
 	}
 
 	@Test
-	void anotherNodeOfTheSameApplicationBeginsWithNothing() {
+	void anotherNodeOfTheSameApplicationBeginsWithAWarning(CapturedOutput output) {
 		appendOne(this.release);
 		appendOne(this.release.withUserConfiguration(Billing.class)
 			.withPropertyValues("omnipaxos.server.pid=2", "omnipaxos.cluster.nodes=2"));
+		assertThat(output).contains("does not use the logs in the database of 'spring.datasource.url'");
 	}
 
 	/** It would start in a directory, as one without any settings does. */

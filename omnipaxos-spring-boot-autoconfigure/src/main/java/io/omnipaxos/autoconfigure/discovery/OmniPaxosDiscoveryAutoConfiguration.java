@@ -1,7 +1,5 @@
 package io.omnipaxos.autoconfigure.discovery;
 
-import java.nio.file.Path;
-
 import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
@@ -55,7 +53,7 @@ public final class OmniPaxosDiscoveryAutoConfiguration {
 		if (ClusterMode.of(environment) == ClusterMode.TEST) {
 			return new TestFormation(name.cluster(), MemoryStorages.create(maxBytes));
 		}
-		SharedDirectory directory = SharedDirectory.of(Path.of("data", "omnipaxos"), name, properties.cluster().name());
+		SharedDirectory directory = SharedDirectory.of(ApplicationName.DIRECTORIES, name, properties.cluster().name());
 		return DirectoryFormation.in(directory, name.cluster(), maxBytes);
 	}
 

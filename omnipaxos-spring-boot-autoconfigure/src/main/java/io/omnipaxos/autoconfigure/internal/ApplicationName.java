@@ -1,5 +1,7 @@
 package io.omnipaxos.autoconfigure.internal;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -16,6 +18,9 @@ import org.springframework.core.env.Environment;
  * @param origin where that comes from
  */
 public record ApplicationName(String cluster, String folder, Origin origin) {
+
+	/** Where the instances on one machine have a directory for each application. */
+	public static final Path DIRECTORIES = Path.of("data", "omnipaxos");
 
 	private static final Pattern VALID = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}");
 
@@ -43,6 +48,17 @@ public record ApplicationName(String cluster, String folder, Origin origin) {
 		String readable = name.replaceAll("[^A-Za-z0-9]+", "-").replaceAll("^-|-$", "");
 		// Another name may have the same letters.
 		return readable.isEmpty() ? "" : "%.50s-%08x".formatted(readable, name.hashCode());
+	}
+
+	/** Returns the folder to use if another application has the usual one. */
+	public String spareFolder() {
+		return this.folder + "-" + this.origin;
+	}
+
+	/** Returns the directory that the instances on this machine have, or would have. */
+	public Path directory() {
+		Path spare = DIRECTORIES.resolve(spareFolder());
+		return Files.isDirectory(spare) ? spare : DIRECTORIES.resolve(this.folder);
 	}
 
 	/** The name of one application may be the package of another. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -128,6 +129,25 @@ public final class JdbcSharedStorage implements SharedStorage {
 	/** Returns why commits are not durable in this database, or {@code null}. */
 	public @Nullable String weakness() {
 		return this.connection.read("The database can't be used", Session::dialect).weakness();
+	}
+
+	/**
+	 * Returns whether a database has these tables. Unlike an instance of this class, does
+	 * not make the commits of H2 durable, and so slower.
+	 */
+	public static boolean isIn(DataSource dataSource) throws SQLException {
+		try (LentConnection lent = new LentConnection(dataSource.getConnection())) {
+			lent.setAutoCommit(true);
+			try (Statement statement = lent.connection().createStatement()) {
+				return statement.execute("select 1 from omnipaxos_shared_log where 1 = 0");
+			}
+		}
+		catch (SQLException ex) {
+			if (SqlFailures.isTableMissing(ex)) {
+				return false;
+			}
+			throw ex;
+		}
 	}
 
 	/** Returns the names of all clusters that have logs in these tables. */

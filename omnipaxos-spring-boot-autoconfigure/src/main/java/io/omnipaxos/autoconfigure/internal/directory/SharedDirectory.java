@@ -125,10 +125,9 @@ public final class SharedDirectory {
 	 * @param parent directory of all applications
 	 */
 	public static SharedDirectory of(Path parent, ApplicationName application, String cluster) {
-		String folder = application.folder();
-		SharedDirectory usual = new SharedDirectory(parent.resolve(folder), cluster);
+		SharedDirectory usual = new SharedDirectory(parent.resolve(application.folder()), cluster);
 		SharedDirectory own = usual.belongsTo(application) ? usual
-				: new SharedDirectory(parent.resolve(folder + "-" + application.origin()), cluster);
+				: new SharedDirectory(parent.resolve(application.spareFolder()), cluster);
 		if (!own.hasStorage()) {
 			own.refuseMisplacedLog();
 			own.refuseUnclaimedLogs(parent, application);

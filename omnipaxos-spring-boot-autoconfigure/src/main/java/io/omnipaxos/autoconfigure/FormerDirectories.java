@@ -1,0 +1,150 @@
+package io.omnipaxos.autoconfigure;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+
+import io.omnipaxos.autoconfigure.FormerStorage.Kind;
+import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.file.FileNodeData;
+import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
+
+/**
+ * Finds logs in the directories that the settings name, and in those of the instances on
+ * this machine. Goes by the names of files, as another process may use a directory, and
+ * RocksDB may have left the class path.
+ */
+final class FormerDirectories {
+
+	private static final Pattern OF_FILES = Pattern.compile("log-\\d+");
+
+	private static final Pattern OF_ROCKSDB = Pattern.compile("\\d+\\.(log|sst)");
+
+	private final Environment environment;
+
+	private final Storage.@Nullable Type selected;
+
+	private final ApplicationName application;
+
+	FormerDirectories(Environment environment, Storage.@Nullable Type selected, ApplicationName application) {
+		this.environment = environment;
+		this.selected = selected;
+		this.application = application;
+	}
+
+	/** Returns the directories with logs, without that of the selected type. */
+	List<FormerStorage> find() {
+		List<FormerStorage> found = new ArrayList<>();
+		for (Storage.Type type : List.of(Storage.Type.FILE, Storage.Type.ROCKSDB)) {
+			path(type).filter((path) -> type != this.selected && mayHaveLogs(path, type))
+				.ifPresent((path) -> found.add(former(path, type, Kind.NODE_DIRECTORY,
+						"set 'omnipaxos.storage.type' to '%s'".formatted(name(type)))));
+		}
+		// A test has nothing to do with the developer's logs.
+		if (Surroundings.of(this.environment) != Surroundings.TEST) {
+			Path own = new MachineDirectory(this.application.directory()).log();
+			Stream.concat(Stream.of(own), sharedDirectories())
+				.distinct()
+				.filter((log) -> !isSelected(log) && mayHaveLogs(log, Storage.Type.FILE))
+				.forEach((log) -> found
+					.add(former(log, Storage.Type.FILE, log.equals(own) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME,
+							"move them to one disk, as docs/moving.md describes")));
+		}
+		return found;
+	}
+
+	private static Stream<Path> sharedDirectories() {
+		return Stream.of(Objects.requireNonNullElse(ApplicationName.DIRECTORIES.toFile().list(), new String[0]))
+			.sorted()
+			.map((folder) -> new MachineDirectory(ApplicationName.DIRECTORIES.resolve(folder)).log());
+	}
+
+	private boolean isSelected(Path log) {
+		return this.selected == Storage.Type.FILE
+				&& path(Storage.Type.FILE).map((path) -> path.toAbsolutePath().normalize())
+					.equals(Optional.of(log.toAbsolutePath().normalize()));
+	}
+
+	private Optional<Path> path(Storage.Type type) {
+		String property = "omnipaxos.storage.%s.path".formatted(name(type));
+		String path = Binder.get(this.environment).bind(property, Object.class).orElse("").toString().strip();
+		return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path));
+	}
+
+	private static String name(Storage.Type type) {
+		return type.name().toLowerCase(Locale.ROOT);
+	}
+
+	private static boolean mayHaveLogs(Path directory, Storage.Type type) {
+		String[] names = directory.toFile().list();
+		if (names != null) {
+			return Stream.of(names).anyMatch(((type == Storage.Type.FILE) ? OF_FILES : OF_ROCKSDB).asMatchPredicate());
+		}
+		try {
+			return Files.readAttributes(directory, BasicFileAttributes.class).isDirectory();
+		}
+		catch (IOException ex) {
+			return ex instanceof AccessDeniedException || isBrokenLink(nearestVisible(directory));
+		}
+	}
+
+	/** Its target may be on a volume that is not mounted. */
+	private static boolean isBrokenLink(Path path) {
+		return Files.isSymbolicLink(path) && !Files.exists(path);
+	}
+
+	/** Returns a path if it can be seen, otherwise the nearest parent that can. */
+	private static Path nearestVisible(Path path) {
+		Path parent = path.getParent();
+		return (parent == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) ? path : nearestVisible(parent);
+	}
+
+	private static FormerStorage former(Path directory, Storage.Type type, Kind kind, String remedy) {
+		Supplier<Optional<NodeIdentity>> owner = () -> {
+			try {
+				return (type == Storage.Type.FILE) ? FileNodeData.ownerOfLogs(directory)
+						: RocksDbNodeData.ownerOfLogs(directory);
+			}
+			catch (StorageException | LinkageError ex) {
+				throw new StorageException(("This node would start empty, although the directory %s may have its logs."
+						+ " Let this process read and write it. To start without them, rename it, or change the"
+						+ " setting or the working directory that leads there. It can't be read: %s")
+					.formatted(nearestVisible(directory), reason(directory, ex)), ex);
+			}
+		};
+		return new FormerStorage("the directory " + directory, remedy, kind, owner);
+	}
+
+	private static @Nullable String reason(Path directory, Throwable failure) {
+		if (isBrokenLink(nearestVisible(directory))) {
+			return "it is a link whose target is missing";
+		}
+		if (!Files.isExecutable(directory)) {
+			return "access is denied";
+		}
+		return (failure instanceof LinkageError) ? "that needs org.rocksdb:rocksdbjni on the class path"
+				: failure.getMessage();
+	}
+
+}
