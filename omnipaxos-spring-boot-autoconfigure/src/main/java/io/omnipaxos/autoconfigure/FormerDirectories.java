@@ -67,9 +67,9 @@ final class FormerDirectories {
 			Stream.concat(Stream.of(own), sharedDirectories())
 				.distinct()
 				.filter((log) -> !isSelected(log) && mayHaveLogs(log, Storage.Type.FILE))
-				.forEach((log) -> found
-					.add(former(log, Storage.Type.FILE, log.equals(own) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME,
-							"move them to one disk, as docs/moving.md describes")));
+				.forEach((log) -> found.add(former(log, Storage.Type.FILE,
+						log.equals(own) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME,
+						"empty the directory that this start has prepared, and move them there, as docs/moving.md describes")));
 		}
 		return found;
 	}
