@@ -11,7 +11,10 @@ import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.BeanClasses;
 import io.omnipaxos.spring.internal.LeaderRole;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -19,13 +22,19 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * The roles of an application's {@link OnLeader @OnLeader} methods. They are requested
  * while the application runs, also for beans that are created later.
  */
-final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
+final class LeaderRoles
+		implements SmartInitializingSingleton, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
+
+	private static final Logger logger = LoggerFactory.getLogger(LeaderRoles.class);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -61,11 +70,9 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 								+ " has the locks");
 			});
 		}
-		BeanClasses.of(this.beans).forEach((bean, type) -> {
-			if (this.beans.containsLocalBean(bean)) {
-				OnLeaderMethod.in(type).forEach((method) -> this.names.add(method.role()));
-			}
-		});
+		BeanClasses.local(this.beans)
+			.values()
+			.forEach((type) -> OnLeaderMethod.in(type).forEach((method) -> this.names.add(method.role())));
 		if (!this.names.isEmpty()) {
 			checkNoAncestorCompetes(this.locks.getObject());
 		}
@@ -87,6 +94,35 @@ final class LeaderRoles implements SmartInitializingSingleton, SmartLifecycle {
 	private @Nullable LeaderRoles parent() {
 		BeanFactory parent = this.beans.getParentBeanFactory();
 		return (parent != null) ? parent.getBeanProvider(LeaderRoles.class).getIfAvailable() : null;
+	}
+
+	/**
+	 * Warns of the methods of a child context that has no roles. Its beans exist before a
+	 * parent gets its event, so it is too late to intercept them. All ancestors get the
+	 * event, and the nearest one with roles reports.
+	 */
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (event.getApplicationContext() instanceof ConfigurableApplicationContext context && context.isActive()
+				&& context.getBeanFactory() != this.beans) {
+			try {
+				if (context.getBeanProvider(LeaderRoles.class).getIfAvailable() == this) {
+					AnnotatedMethod.local(context.getBeanFactory(), OnLeader.class).forEach(LeaderRoles::warnOf);
+				}
+			}
+			catch (BeansException | IllegalStateException ex) {
+				// The class of a bean that is never used may refer to a missing one.
+				logger.warn("Can't tell whether the child context '{}' has @OnLeader methods, which would run on"
+						+ " every node: {}", context.getId(), ex.getMessage());
+			}
+		}
+	}
+
+	private static void warnOf(AnnotatedMethod found) {
+		logger.warn(
+				"The @OnLeader method {}.{} runs on every node, because it is in a child context without"
+						+ " auto-configuration. Define the bean '{}' in the parent context",
+				found.type().getName(), found.method().getName(), found.bean());
 	}
 
 	@Override

@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
  * Makes {@link OnLeader @OnLeader} work in an application that has a bean of type
  * {@link ClusterLocks}. Spring Boot configures it automatically. In other applications,
  * import it. It only affects its own context: in a child context without it, the methods
- * run on every node.
+ * run on every node, and are named in a warning.
  *
  * @since 0.1.0
  */

@@ -7,11 +7,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.spring.OnLeaderTests.Log;
 import io.omnipaxos.spring.OnLeaderTests.Work;
 import io.omnipaxos.spring.integration.LeaderEvents;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -21,6 +24,7 @@ import org.springframework.integration.handler.BridgeHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
 
 /** Methods that run on one node only, in an application with a child context. */
 class ChildContextTests {
@@ -93,6 +97,25 @@ class ChildContextTests {
 		assertThatException().isThrownBy(() -> start(child, OnLeaderConfiguration.class, LeaderEvents.class))
 			.havingRootCause()
 			.withMessageContaining("has the role 'work' of a parent context");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void listenersOfBothContextsHearOfARoleOfTheChildOnce(boolean parentInformsIntegration) {
+		AnnotationConfigApplicationContext parent = new AnnotationConfigApplicationContext();
+		if (parentInformsIntegration) {
+			parent.register(OnLeaderConfiguration.class, LeaderEvents.class);
+		}
+		Log ofParent = start(parent, Log.class).getBean(Log.class);
+		AnnotationConfigApplicationContext child = childOf(parent, OnLeaderConfiguration.class, LeaderEvents.class,
+				Report.class, Log.class);
+		Log ofChild = child.getBean(Log.class);
+		await().until(() -> ofParent.events().contains("granted report"));
+		child.close();
+
+		assertThat(List.of(ofParent, ofChild))
+			.allSatisfy((log) -> assertThat(log.events()).containsExactlyInAnyOrder("OnGrantedEvent report",
+					"granted report", "OnRevokedEvent report", "revoked report"));
 	}
 
 	private ApplicationContext parentWithWork() {

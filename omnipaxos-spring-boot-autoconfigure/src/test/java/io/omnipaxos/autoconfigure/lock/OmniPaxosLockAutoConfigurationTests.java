@@ -15,6 +15,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.OnLeader;
 import io.omnipaxos.spring.integration.ClusterMetadataStore;
+import io.omnipaxos.spring.integration.LeaderEvents;
 import io.omnipaxos.spring.shedlock.ClusterLockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -33,6 +34,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.OverridingClassLoader;
 import org.springframework.integration.context.IntegrationContextUtils;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.metadata.SimpleMetadataStore;
@@ -119,6 +122,55 @@ class OmniPaxosLockAutoConfigurationTests {
 		});
 	}
 
+	/** Of its two ancestors, only one warns. */
+	@Test
+	void methodsOfAChildWithoutAutoConfigurationAreNamedInAWarning(CapturedOutput output) {
+		this.contextRunner.withUserConfiguration(Billing.class).run((root) -> configuredChildOf(root).run((parent) -> {
+			assertThat(output).doesNotContain("every node");
+
+			new ApplicationContextRunner().withParent(parent)
+				.withBean("monthly", Billing.class)
+				.run((child) -> assertThat(child).hasNotFailed());
+			assertThat(output).containsOnlyOnce("Billing.bill runs on every node").contains("'monthly'");
+		}));
+	}
+
+	@Test
+	void aChildWithAClassThatCannotBeReadStarts(CapturedOutput output) throws ClassNotFoundException {
+		ClassLoader withoutLocks = new OverridingClassLoader(getClass().getClassLoader()) {
+
+			@Override
+			protected Class<?> loadClassForOverriding(String name) throws ClassNotFoundException {
+				if (name.equals(ClusterLocks.class.getName())) {
+					throw new ClassNotFoundException(name);
+				}
+				return super.loadClassForOverriding(name);
+			}
+
+		};
+		Class<?> unreadable = withoutLocks.loadClass(Unused.class.getName());
+		this.contextRunner.run((parent) -> {
+			try (GenericApplicationContext child = new GenericApplicationContext(parent)) {
+				child.registerBean(unreadable, (bean) -> bean.setLazyInit(true));
+				child.refresh();
+			}
+			assertThat(output).contains("Can't tell whether the child context");
+		});
+	}
+
+	/** Otherwise, its endpoints would start on every node. */
+	@Test
+	void aChildInformsSpringIntegrationItself() {
+		this.contextRunner
+			.run((parent) -> configuredChildOf(parent).run((child) -> assertThat(child.getBean(LeaderEvents.class))
+				.isNotSameAs(parent.getBean(LeaderEvents.class))));
+	}
+
+	private static ApplicationContextRunner configuredChildOf(ApplicationContext parent) {
+		return new ApplicationContextRunner().withParent(parent)
+			.withConfiguration(AutoConfigurations.of(OmniPaxosLeaderAutoConfiguration.class));
+	}
+
 	@Test
 	void whatTheApplicationHasItselfIsLeftAlone() {
 		LockProvider provider = (configuration) -> Optional.empty();
@@ -169,6 +221,13 @@ class OmniPaxosLockAutoConfigurationTests {
 
 		Export(ClusterLocks locks) {
 			this.locks = locks;
+		}
+
+	}
+
+	static class Unused {
+
+		void use(ClusterLocks locks) {
 		}
 
 	}

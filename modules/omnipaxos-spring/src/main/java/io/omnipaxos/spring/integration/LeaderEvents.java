@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.integration.endpoint.AbstractEndpoint;
 import org.springframework.integration.leader.Context;
@@ -63,11 +68,13 @@ public final class LeaderEvents implements SmartLifecycle, BeanFactoryAware {
 				.stream()
 				.filter((endpoint) -> endpoint.getRole() != null)
 				.toList();
-			Set<String> named = endpoints.isEmpty() ? Set.of() : namedIn(this.beans);
-			if (!named.isEmpty()
-					&& this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent) {
-				checkNoneHas(namedIn(parent), endpoints);
+			if (endpoints.isEmpty()) {
+				return;
 			}
+			if (this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent) {
+				checkNoneHas(rolesOf(AnnotatedMethod.in(parent, OnLeader.class)), endpoints);
+			}
+			Set<String> named = rolesOf(AnnotatedMethod.local(this.beans, OnLeader.class));
 			endpoints.stream()
 				.filter((endpoint) -> named.contains(endpoint.getRole()))
 				.forEach((endpoint) -> endpoint.setAutoStartup(false));
@@ -85,9 +92,8 @@ public final class LeaderEvents implements SmartLifecycle, BeanFactoryAware {
 		}
 	}
 
-	private static Set<String> namedIn(ConfigurableListableBeanFactory beans) {
-		return AnnotatedMethod.in(beans, OnLeader.class)
-			.stream()
+	private static Set<String> rolesOf(List<AnnotatedMethod> methods) {
+		return methods.stream()
 			.map((found) -> AnnotatedElementUtils.findMergedAnnotation(found.method(), OnLeader.class))
 			.map((annotation) -> Objects.requireNonNull(annotation).value())
 			.collect(Collectors.toSet());
@@ -112,13 +118,30 @@ public final class LeaderEvents implements SmartLifecycle, BeanFactoryAware {
 	@EventListener
 	void granted(LeadershipGrantedEvent event) {
 		this.roles.add(event.role());
-		this.publisher.publishEvent(new OnGrantedEvent(this, new Role(event.role()), event.role()));
+		publish(new OnGrantedEvent(this, new Role(event.role()), event.role()));
 	}
 
 	@EventListener
 	void revoked(LeadershipRevokedEvent event) {
 		this.roles.remove(event.role());
-		this.publisher.publishEvent(new OnRevokedEvent(this, new Role(event.role()), event.role()));
+		publish(new OnRevokedEvent(this, new Role(event.role()), event.role()));
+	}
+
+	/**
+	 * A parent with a bean of this class gets the same event, and informs its listeners.
+	 */
+	private void publish(ApplicationEvent event) {
+		if (this.beans != null && this.beans.getParentBeanFactory() instanceof ListableBeanFactory parent
+				&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(parent, LeaderEvents.class, true,
+						false).length > 0) {
+			this.beans
+				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
+						ApplicationEventMulticaster.class)
+				.multicastEvent(event);
+		}
+		else {
+			this.publisher.publishEvent(event);
+		}
 	}
 
 	private final class Role implements Context {

@@ -31,6 +31,12 @@ public record AnnotatedMethod(String bean, Class<?> type, Method method) {
 		return BeanClasses.of(beans).entrySet().stream().flatMap((bean) -> of(bean, annotation).stream()).toList();
 	}
 
+	/** Finds those that are not in a parent context. */
+	public static List<AnnotatedMethod> local(ConfigurableListableBeanFactory beans,
+			Class<? extends Annotation> annotation) {
+		return BeanClasses.local(beans).entrySet().stream().flatMap((bean) -> of(bean, annotation).stream()).toList();
+	}
+
 	/** Returns those of a bean with a name and a class. */
 	public static List<AnnotatedMethod> of(Map.Entry<String, Class<?>> bean, Class<? extends Annotation> annotation) {
 		Class<?> type = bean.getValue();

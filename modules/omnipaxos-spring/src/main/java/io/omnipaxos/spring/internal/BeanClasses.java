@@ -29,6 +29,16 @@ public final class BeanClasses {
 	public static Map<String, Class<?>> of(ConfigurableListableBeanFactory beans) {
 		Map<String, Class<?>> classes = (beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent)
 				? of(parent) : new LinkedHashMap<>();
+		return addLocal(beans, classes);
+	}
+
+	/** Returns the same without the beans of parent contexts. */
+	public static Map<String, Class<?>> local(ConfigurableListableBeanFactory beans) {
+		return addLocal(beans, new LinkedHashMap<>());
+	}
+
+	private static Map<String, Class<?>> addLocal(ConfigurableListableBeanFactory beans,
+			Map<String, Class<?>> classes) {
 		Stream.of(Object.class, FactoryBean.class)
 			.flatMap((type) -> Stream.of(beans.getBeanNamesForType(type)))
 			.filter((name) -> !ScopedProxyUtils.isScopedTarget(name))
