@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,10 +39,6 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 	private static final List<ConfigurationPropertyName> PREFIXES = List.of(ConfigurationPropertyName.of(PREFIX),
 			ConfigurationPropertyName.of("spring." + PREFIX));
 
-	/** Kubernetes sets these for each service, whose name may begin with the prefix. */
-	private static final Pattern SERVICE_VARIABLE = Pattern
-		.compile("\\w+_(SERVICE_(HOST|PORT)|PORT_[0-9]+_(TCP|UDP|SCTP))\\w*=.*|\\w+_PORT=(tcp|udp|sctp)://.*");
-
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
 
 	/** Most letters that a typing error changes. */
@@ -63,7 +58,7 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 		List<Setting> unknown = own.stream()
 			.filter((setting) -> !known.contains(setting.name()) && !setting.value().isEmpty())
 			.filter((setting) -> !setting.variable() || !(variables.contains(setting.name())
-					|| SERVICE_VARIABLE.matcher(setting.key() + "=" + setting.value()).matches()))
+					|| ServiceVariables.include(setting.key(), setting.value())))
 			.toList();
 		// Reading all values may decrypt or fetch secrets.
 		if (unknown.isEmpty()) {
@@ -87,14 +82,38 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 	private static Optional<UnknownProperty> nearest(Setting setting, KnownProperties known) {
 		List<String> typed = elementsOf(setting.name());
-		ToIntFunction<ConfigurationPropertyName> edits = (name) -> edits(lettersOf(setting.name()), lettersOf(name));
+		// OMNIPAXOS_UI_CONFIG_FILE may also stand for 'omnipaxos-ui.config-file'.
+		boolean surelyOurs = setting.hasPrefix() && !setting.variable();
 		return known.all()
-			// Any other key with a similar prefix may be the application's own.
-			.filter((name) -> setting.hasPrefix() || edits.applyAsInt(name) <= TYPO)
+			.filter((name) -> setting.hasPrefix() || hasTheWords(setting.name(), name))
 			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
-				.thenComparingInt(edits))
+				.thenComparingInt((name) -> edits(lettersOf(setting.name()), lettersOf(name))))
 			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
-					distance(typed, elementsOf(name)) <= TYPO));
+					surelyOurs ? distance(typed, elementsOf(name)) <= TYPO : hasTheWords(setting.name(), name)));
+	}
+
+	/**
+	 * Returns whether a key has the words of a property, with or without those of its
+	 * group. A key with any other word may belong to another program.
+	 */
+	private static boolean hasTheWords(ConfigurationPropertyName key, ConfigurationPropertyName property) {
+		List<String> typed = IntStream.range(0, key.getNumberOfElements())
+			.mapToObj((index) -> key.getElement(index, Form.DASHED))
+			.dropWhile("spring"::equals)
+			.toList();
+		String name = property.toString();
+		return Stream.of(name, name.replace('-', '.'), PREFIX + name.substring(name.lastIndexOf('.')))
+			.map((form) -> List.of(form.split("\\.")))
+			.anyMatch((words) -> String.join("", typed).equals(String.join("", words))
+					|| (typed.size() == words.size() && IntStream.range(0, words.size())
+						.allMatch((index) -> resembles(typed.get(index), words.get(index)))));
+	}
+
+	/**
+	 * A digit is no typing error, nor is a letter that changes a word as short as 'pid'.
+	 */
+	private static boolean resembles(String typed, String word) {
+		return typed.equals(word) || (typed.matches("\\D+") && edits(typed, word) <= word.length() / 5);
 	}
 
 	private static String lettersOf(ConfigurationPropertyName name) {
@@ -113,20 +132,28 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			return 0;
 		}
 		String last = known.get(known.size() - 1);
-		boolean misplaced = typed.stream().anyMatch((element) -> edits(element, last) <= last.length() / 5);
+		boolean misplaced = typed.stream().anyMatch((element) -> resembles(element, last));
 		return Math.min(edits(String.join("", typed), String.join("", known)), misplaced ? TYPO : Integer.MAX_VALUE);
 	}
 
-	/** Returns the Levenshtein distance. */
+	/**
+	 * Returns the Levenshtein distance, in which swapped neighbours count as one edit.
+	 */
 	private static int edits(String from, String to) {
 		int[] previous = IntStream.rangeClosed(0, to.length()).toArray();
+		int[] earlier = previous;
 		for (int row = 0; row < from.length(); row++) {
 			int[] current = new int[previous.length];
 			current[0] = row + 1;
 			for (int column = 0; column < to.length(); column++) {
 				int replaced = previous[column] + ((from.charAt(row) == to.charAt(column)) ? 0 : 1);
+				if (row > 0 && column > 0 && from.charAt(row) == to.charAt(column - 1)
+						&& from.charAt(row - 1) == to.charAt(column)) {
+					replaced = Math.min(replaced, earlier[column - 1] + 1);
+				}
 				current[column + 1] = Math.min(replaced, Math.min(previous[column + 1], current[column]) + 1);
 			}
+			earlier = previous;
 			previous = current;
 		}
 		return previous[to.length()];
@@ -155,11 +182,9 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			return PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(this.name));
 		}
 
-		/** A longer prefix, such as {@code omnipaxos-ui}, is no typing error. */
 		boolean resemblesPrefix() {
 			String letters = lettersOf(this.name);
-			return letters.length() > PREFIX.length() && !this.name.getElement(0, Form.UNIFORM).startsWith(PREFIX)
-					&& edits(letters.substring(0, PREFIX.length()), PREFIX) <= TYPO;
+			return letters.length() > PREFIX.length() && edits(letters.substring(0, PREFIX.length()), PREFIX) <= TYPO;
 		}
 
 		/**

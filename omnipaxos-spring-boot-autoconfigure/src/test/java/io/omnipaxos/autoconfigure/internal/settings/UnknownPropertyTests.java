@@ -28,6 +28,14 @@ class UnknownPropertyTests {
 			omnipaxos.cluster.discovery.dns,    omnipaxos.cluster.discovery,  true
 			spring.omnipaxos.cluster.discovery, omnipaxos.cluster.discovery,  true
 			omnipaxo.cluster.discovery,         omnipaxos.cluster.discovery,  true
+			omnipaxo.discovery,                 omnipaxos.cluster.discovery,  true
+			omnipaxoss.cluster.discovery,       omnipaxos.cluster.discovery,  true
+			omnipaxso.cluster.discovry,         omnipaxos.cluster.discovery,  true
+			omnipaxos.server.discovery,         omnipaxos.cluster.discovery,  true
+			OMNIPAXOS_CLUSTER_DISCOVREY,        omnipaxos.cluster.discovery,  true
+			SPRING_OMNIPAXOS_CLUSTER_DISCOVERY, omnipaxos.cluster.discovery,  true
+			omnipaxo.configFile,                omnipaxos.config-file,        true
+			OMNIPAXO_CONFIG_FILE,               omnipaxos.config-file,        true
 			omipaxos.server.pid,                omnipaxos.server.pid,         true
 			OMNI_PAXOS_CLUSTER_DISCOVERY,       omnipaxos.cluster.discovery,  true
 			OMNIPAXOS_DISCOVERY,                omnipaxos.cluster.discovery,  true
@@ -59,9 +67,20 @@ class UnknownPropertyTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "omnipaxos-ui.config-file", "OMNIPAXOS1_SERVER_PID", "omnitaxes.discovery", "omni" })
+	@ValueSource(strings = { "omnipaxos-ui.config-file", "omnipaxos-a.server.pid", "OMNIPAXOS1_SERVER_PID",
+			"omnitaxes.discovery", "omni" })
 	void theKeysOfTheApplicationMayResembleThePrefix(String key) {
 		assertThat(UnknownProperty.in(environment(key, "1"))).isEmpty();
+	}
+
+	/** A misspelt one may stop the start. */
+	@ParameterizedTest
+	@ValueSource(strings = { "OMNIPAXOS_UI_CONFIG_FILE", "OMNIPAXOS_UI_CONFIGFILE", "OMNIPAXOS_UI_DISCOVERY",
+			"OMNIPAXOS_DISCOVERY_URL", "OMNIPAXOS_PID_FILE", "OMNIPAXOS_SERVER_IP", "OMNIPAXOS_UID",
+			"OMNIPAXOS_1_SERVER_PID" })
+	void aVariableWithAnotherWordIsUnknownButNotMisspelt(String key) {
+		assertThat(UnknownProperty.in(environment(key, "1"))).extracting(UnknownProperty::misspelt)
+			.containsExactly(false);
 	}
 
 	@Test
