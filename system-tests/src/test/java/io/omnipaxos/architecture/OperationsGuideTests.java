@@ -36,7 +36,9 @@ class OperationsGuideTests {
 		.map((page) -> read(Project.root().resolve("docs/%s.md".formatted(page))))
 		.collect(Collectors.joining());
 
-	private final String code = code() + read(Project.root().resolve("deploy/monitoring/alerts.yml"));
+	private final String alerts = read(Project.root().resolve("deploy/monitoring/alerts.yml"));
+
+	private final String code = code() + this.alerts;
 
 	@Test
 	void linesOfTheLogAreWrittenSo() {
@@ -63,6 +65,16 @@ class OperationsGuideTests {
 	@Test
 	void everyCodeIsExplained() {
 		assertThat(codes()).isNotEmpty().allMatch((code) -> this.guide.contains("`%s`".formatted(code)));
+	}
+
+	/** In memory, the restart that an operator would try first loses everything. */
+	@Test
+	void theAlertForALostQuorumWarnsOfTheLastCopy() {
+		assertThat(this.alerts.split("- alert: ")).filteredOn((alert) -> alert.contains("omnipaxos_quorum"))
+			.singleElement()
+			.asString()
+			.contains("in memory, don't restart", "last copy")
+			.doesNotContainIgnoringCase("nothing is lost");
 	}
 
 	/** Returns the codes of all reasons in health and answers. */

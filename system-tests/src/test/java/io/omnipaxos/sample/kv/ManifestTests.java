@@ -1,6 +1,8 @@
 package io.omnipaxos.sample.kv;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import io.omnipaxos.test.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.yaml.snakeyaml.Yaml;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -27,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * The manifests in {@code deploy/kubernetes} are consistent, and the API knows all their
- * fields.
+ * The manifests in {@code deploy} are consistent, and the API of Kubernetes knows all
+ * their fields.
  */
 class ManifestTests {
 
@@ -155,6 +158,17 @@ class ManifestTests {
 			.map(V1Service.class::cast)
 			.singleElement()
 			.satisfies((service) -> assertThat(service.getSpec().getSelector()).isEqualTo(labels));
+	}
+
+	/** Only one replica could have a given name, or a given port of the host. */
+	@Test
+	void composeStartsThreeInstancesWithoutOptions() throws IOException {
+		Map<String, Map<String, Map<String, Object>>> compose = new Yaml()
+			.load(Files.readString(Path.of("../deploy/compose.yaml")));
+
+		assertThat(compose.get("services").get("app")).containsEntry("deploy", Map.of("replicas", 3))
+			.containsEntry("ports", List.of("8080"))
+			.doesNotContainKey("container_name");
 	}
 
 }
