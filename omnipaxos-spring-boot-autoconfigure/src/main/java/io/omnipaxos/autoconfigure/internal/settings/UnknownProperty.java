@@ -89,7 +89,15 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
 				.thenComparingInt((name) -> edits(lettersOf(setting.name()), lettersOf(name))))
 			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
-					surelyOurs ? distance(typed, elementsOf(name)) <= TYPO : hasTheWords(setting.name(), name)));
+					surelyOurs ? distance(typed, elementsOf(name)) <= TYPO
+							: hasTheWords(setting.name(), name) || isMisplaced(setting.name(), name, known)));
+	}
+
+	/** Returns whether a key is in one of our groups, and has a property's last word. */
+	private static boolean isMisplaced(ConfigurationPropertyName key, ConfigurationPropertyName property,
+			KnownProperties known) {
+		return elementsOf(key).contains(property.getLastElement(Form.UNIFORM))
+				&& known.all().anyMatch(key.chop(2)::isAncestorOf);
 	}
 
 	/**

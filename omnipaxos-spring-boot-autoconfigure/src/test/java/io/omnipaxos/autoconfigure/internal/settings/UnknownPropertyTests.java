@@ -83,6 +83,14 @@ class UnknownPropertyTests {
 			.containsExactly(false);
 	}
 
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "OMNIPAXOS_CLUSTER_DISCOVERY_DNS", "OMNIPAXOS_TRANSPORT_DISCOVERY", "OMNIPAXOS_CLUSTER_PID" })
+	void aVariableInTheWrongGroupOrBelowItsPropertyIsMisspelt(String key) {
+		assertThat(UnknownProperty.in(environment(key, "1"))).extracting(UnknownProperty::misspelt)
+			.containsExactly(true);
+	}
+
 	@Test
 	void aVariableThatAPlaceholderNamesIsInUse() {
 		assertThat(UnknownProperty.in(environment("OMNIPAXOS_SECRET", "hidden")
