@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -57,13 +58,24 @@ final class FormerDatabases {
 	List<FormerStorage> find() {
 		List<FormerStorage> found = new ArrayList<>();
 		for (String name : this.beans.getBeanNamesForType(DataSource.class, false, false)) {
-			bean(name).ifPresent((database) -> found.addAll(in(database, "the data source '%s'".formatted(name),
-					"annotate that data source, and no other, with @OmniPaxosDataSource")));
+			found.addAll(search(() -> bean(name), "the data source '%s'".formatted(name),
+					"annotate that data source, and no other, with @OmniPaxosDataSource"));
 		}
-		ofUrl().ifPresent((database) -> found.addAll(in(database, "'spring.datasource.url'",
+		found.addAll(search(this::ofUrl, "'spring.datasource.url'",
 				"make any other data source a @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none"
-						+ " for that URL")));
+						+ " for that URL"));
 		return found;
+	}
+
+	private List<FormerStorage> search(Supplier<Optional<DataSource>> source, String name, String selection) {
+		try {
+			return source.get().map((database) -> in(database, name, selection)).orElse(List.of());
+		}
+		catch (RuntimeException ex) {
+			// As from a data source that needs a tenant, or a URL without a driver.
+			logger.warn("Can't check whether the database of {} has logs: {}", name, ex.toString());
+			return List.of();
+		}
 	}
 
 	private List<FormerStorage> in(DataSource database, String name, String selection) {

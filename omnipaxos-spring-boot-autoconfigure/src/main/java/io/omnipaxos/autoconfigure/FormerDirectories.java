@@ -64,9 +64,10 @@ final class FormerDirectories {
 		// A test has nothing to do with the developer's logs.
 		if (Surroundings.of(this.environment) != Surroundings.TEST) {
 			Path own = new MachineDirectory(this.application.directory()).log();
-			Stream.concat(Stream.of(own), sharedDirectories())
+			Stream.concat(Stream.of(own), usualDirectories())
 				.distinct()
-				.filter((log) -> !isSelected(log) && mayHaveLogs(log, Storage.Type.FILE))
+				.filter((log) -> !isSelected(log) && (mayHaveLogs(log, Storage.Type.FILE)
+						|| (!log.equals(own) && mayHaveLogs(log, Storage.Type.ROCKSDB))))
 				.forEach((log) -> found.add(former(log, Storage.Type.FILE,
 						log.equals(own) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME,
 						"empty the directory that this start has prepared, and move them there, as docs/moving.md describes")));
@@ -74,16 +75,20 @@ final class FormerDirectories {
 		return found;
 	}
 
-	private static Stream<Path> sharedDirectories() {
-		return Stream.of(Objects.requireNonNullElse(ApplicationName.DIRECTORIES.toFile().list(), new String[0]))
+	/** The path of another mode may have been that directory, or a folder in it. */
+	private static Stream<Path> usualDirectories() {
+		Path all = ApplicationName.DIRECTORIES;
+		return Stream.concat(Stream.of(all), Stream.of(Objects.requireNonNullElse(all.toFile().list(), new String[0]))
+			// The root of a volume has it, and only root can read it.
+			.filter((folder) -> !folder.equals("lost+found"))
 			.sorted()
-			.map((folder) -> new MachineDirectory(ApplicationName.DIRECTORIES.resolve(folder)).log());
+			.map(all::resolve)
+			.flatMap((folder) -> Stream.of(folder, new MachineDirectory(folder).log())));
 	}
 
 	private boolean isSelected(Path log) {
-		return this.selected == Storage.Type.FILE
-				&& path(Storage.Type.FILE).map((path) -> path.toAbsolutePath().normalize())
-					.equals(Optional.of(log.toAbsolutePath().normalize()));
+		return this.selected != null && path(this.selected).map((path) -> path.toAbsolutePath().normalize())
+			.equals(Optional.of(log.toAbsolutePath().normalize()));
 	}
 
 	private Optional<Path> path(Storage.Type type) {

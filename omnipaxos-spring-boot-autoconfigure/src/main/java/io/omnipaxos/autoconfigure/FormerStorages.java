@@ -32,6 +32,9 @@ final class FormerStorages {
 	/** The storage, if a setting or the class path has selected it, and not a bean. */
 	static final String CHOSEN = "omniPaxosStorageFactory";
 
+	/** What the storage tool adds to the cluster name of an original. */
+	private static final String MOVED = "(moved to another storage, ";
+
 	private final ListableBeanFactory beans;
 
 	private final Environment environment;
@@ -58,7 +61,15 @@ final class FormerStorages {
 	 * be read
 	 */
 	void check(NodeId node) {
-		if (hasNoStorage() || isUsed()) {
+		// The writer of a directory may be refused after this instance has begun to
+		// follow it.
+		if (mode() == ClusterMode.DIRECTORY && this.storage instanceof MemoryStorageFactory) {
+			this.formation.checkBeforeTakeOver(
+					(taken) -> new FormerStorages(this.beans, this.environment, this.properties, this.formation, taken)
+						.check(node));
+			return;
+		}
+		if (mode() == ClusterMode.TEST || isUsed()) {
 			return;
 		}
 		List<FormerStorage> found = find();
@@ -84,12 +95,6 @@ final class FormerStorages {
 					+ " before it takes writes. Then restore the previous name and settings, or move the logs, as"
 					+ " docs/moving.md describes", String.join(", nor in ", others));
 		}
-	}
-
-	/** An instance that follows the writer of a directory leaves the check to that. */
-	private boolean hasNoStorage() {
-		return mode() == ClusterMode.TEST
-				|| (mode() == ClusterMode.DIRECTORY && this.storage instanceof MemoryStorageFactory);
 	}
 
 	private boolean isUsed() {
@@ -130,6 +135,10 @@ final class FormerStorages {
 	}
 
 	private boolean isOwn(Kind kind, NodeIdentity owner, NodeId node) {
+		// After a move to one disk, the other instances join with empty ones.
+		if (mode() == ClusterMode.NETWORK && owner.cluster().contains(MOVED)) {
+			return false;
+		}
 		if (kind == Kind.SHARED_TABLES || kind == Kind.SHARED_DIRECTORY) {
 			return true;
 		}

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,6 +65,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.tool.StorageTool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -256,6 +258,38 @@ class ClusterModeTests {
 		node("server.pid=1 cluster.nodes=1");
 
 		assertThat(output).doesNotContain("the directory " + LOG);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "file", "rocksdb" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void aDiskNextToTheDirectoriesOfThisMachineIsNamedInAWarning(String type, CapturedOutput output) {
+		Path disk = Path.of("data", "omnipaxos", "renamed");
+		String settings = "server.pid=1 cluster.nodes=1 storage.type=%s storage.%s.path=%s".formatted(type, type, disk);
+		outsideOfTheTest(settings, (context) -> context.registerBean(SmartInitializingSingleton.class,
+				() -> () -> context.getBean(StorageFactory.class).prepare(List.of("orders"))));
+		outsideOfTheTest(settings);
+		assertThat(output).doesNotContain("the directory " + disk);
+
+		outsideOfTheTest("cluster.discovery=directory");
+		assertThat(output).contains("does not use the logs in", "the directory " + disk);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void anEmptyDiskJoinsNextToTheOriginalOfAMove(CapturedOutput output) throws Exception {
+		withLogOfThisMachine().close();
+		Process move = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+				System.getProperty("java.class.path"), StorageTool.class.getName(), "move", "file:" + LOG,
+				"file:" + this.directory.resolve("first"), "--cluster=modes")
+			.redirectErrorStream(true)
+			.start();
+		String said = new String(move.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(move.waitFor()).as(said).isZero();
+
+		assertThat(outsideOfTheTest("cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR/second"))
+			.isEqualTo("random modes File");
+		assertThat(output).contains("does not use the logs in", "the directory " + LOG);
 	}
 
 	private DataSource database(String name) {

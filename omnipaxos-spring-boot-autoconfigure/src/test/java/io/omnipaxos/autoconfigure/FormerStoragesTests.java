@@ -3,6 +3,9 @@ package io.omnipaxos.autoconfigure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
@@ -17,6 +20,8 @@ import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.autoconfigure.rocksdb.OmniPaxosRocksDbStorageAutoConfiguration;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.Transport;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +40,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.lookup.IsolationLevelDataSourceRouter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -197,6 +203,42 @@ class FormerStoragesTests {
 				"the database of the data source 'dataSource'");
 	}
 
+	@Test
+	void aFollowerDoesNotTakeOverTheEmptyLogOfAWriterThatIsRefused(CapturedOutput output) {
+		appendOne(this.release);
+		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
+				"omnipaxos");
+		DirectoryFormation refused = DirectoryFormation.in(shared, "shop", 1 << 20);
+		this.release.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class)
+			.run((follower) -> {
+				CompletableFuture<?> write = follower.getBean(OneLog.class).log.append("word");
+				refused.close();
+				assertThat(write).failsWithin(OneLog.PATIENCE).withThrowableOfType(ExecutionException.class);
+			});
+		assertThat(output).contains("can't take over the log", "are in the database of the data source 'dataSource'");
+	}
+
+	@Test
+	void aDataSourceThatNeedsATenantIsNoReasonToFail(CapturedOutput output) {
+		appendOne(inFiles().withBean("tenants", DataSource.class, () -> {
+			IsolationLevelDataSourceRouter router = new IsolationLevelDataSourceRouter();
+			router.setTargetDataSources(Map.of());
+			return router;
+		}));
+		assertThat(output).contains("Can't check whether the database of the data source 'tenants' has logs");
+	}
+
+	@Test
+	void aUrlWithoutADriverIsNoReasonToFail(CapturedOutput output) {
+		appendOne(inFiles().withUserConfiguration(Orders.class).withPropertyValues("spring.datasource.url=jdbc:none:"));
+		assertThat(output).contains("Can't check whether the database of 'spring.datasource.url' has logs");
+	}
+
+	private ApplicationContextRunner inFiles() {
+		return withDirectory("file", this.directory.resolve("files")).withPropertyValues("omnipaxos.storage.type=file");
+	}
+
 	private static void appendOne(ApplicationContextRunner application) {
 		application.run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -261,6 +303,16 @@ class FormerStoragesTests {
 		@Bean
 		StorageFactory storage(DirectoryFormation formation) {
 			return formation.storage();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class TransportOfTheFormation {
+
+		@Bean
+		Transport transport(DirectoryFormation formation, OmniPaxosConfig config) {
+			return formation.openTransport(config.server().limits());
 		}
 
 	}

@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.internal;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.omnipaxos.core.ServerConfig;
@@ -36,6 +37,13 @@ public interface ClusterFormation {
 
 	/** Adds what the nodes of this mode need. */
 	default void customize(OmniPaxosNode.Builder builder) {
+	}
+
+	/**
+	 * Sets the check for a storage that the node takes over while it runs. If that
+	 * throws, the node stops instead.
+	 */
+	default void checkBeforeTakeOver(Consumer<StorageFactory> check) {
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.internal.directory;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
@@ -48,6 +49,9 @@ public final class DirectoryFormation implements LocalFormation {
 
 	/** Only if it is not. */
 	private volatile @Nullable WriterFailover failover;
+
+	private volatile Consumer<StorageFactory> takeOverCheck = (storage) -> {
+	};
 
 	private DirectoryFormation(SharedDirectory directory, String clusterName, NodeId self, StorageFactory storage,
 			@Nullable WriterClaim claim) {
@@ -111,7 +115,7 @@ public final class DirectoryFormation implements LocalFormation {
 			return streams;
 		}
 		FollowerStreams follower = new FollowerStreams(streams, this.directory::writer);
-		this.failover = new WriterFailover(this.directory, follower);
+		this.failover = new WriterFailover(this.directory, follower, (taken) -> this.takeOverCheck.accept(taken));
 		return follower;
 	}
 
@@ -121,6 +125,11 @@ public final class DirectoryFormation implements LocalFormation {
 		builder.fixedVoters(("The instances on one machine share the log of %s, and none of them needs a vote. For"
 				+ " nodes with votes, give each a node ID with 'omnipaxos.server.pid'")
 			.formatted(SharedDirectory.WRITER));
+	}
+
+	@Override
+	public void checkBeforeTakeOver(Consumer<StorageFactory> check) {
+		this.takeOverCheck = check;
 	}
 
 	@Override

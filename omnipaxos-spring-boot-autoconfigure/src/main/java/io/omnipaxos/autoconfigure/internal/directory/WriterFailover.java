@@ -5,8 +5,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.wire.Repetitions;
@@ -31,6 +33,8 @@ final class WriterFailover implements AutoCloseable {
 
 	private final FollowerStreams streams;
 
+	private final Consumer<StorageFactory> storageCheck;
+
 	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor((task) -> {
 		Thread daemon = new Thread(task, "omnipaxos-failover");
 		daemon.setDaemon(true);
@@ -45,9 +49,10 @@ final class WriterFailover implements AutoCloseable {
 
 	private long reachedNanos;
 
-	WriterFailover(SharedDirectory directory, FollowerStreams streams) {
+	WriterFailover(SharedDirectory directory, FollowerStreams streams, Consumer<StorageFactory> storageCheck) {
 		this.directory = directory;
 		this.streams = streams;
+		this.storageCheck = storageCheck;
 	}
 
 	/**
@@ -93,6 +98,17 @@ final class WriterFailover implements AutoCloseable {
 								+ " 'omnipaxos.cluster.discovery' to 'dns:' and the name of their service",
 						ex.getMessage());
 			}
+			return;
+		}
+		try {
+			this.storageCheck.accept(claim.storage());
+		}
+		catch (RuntimeException | Error ex) {
+			claim.close();
+			this.thread.shutdown();
+			logger.error("This instance can't take over the log in {}, and stops its node. Restart it, and follow"
+					+ " the message", this.directory, ex);
+			own.stop(Duration.ZERO);
 			return;
 		}
 		this.writer = Writer.start(own, claim, this.directory);
