@@ -157,13 +157,19 @@ final class FormerStorages {
 	}
 
 	private String remedy(FormerStorage former, NodeIdentity owner) {
-		if (former.kind() == Kind.SHARED_TABLES || mode() == ClusterMode.STATIC
-				|| (mode() == ClusterMode.NETWORK && former.kind() != Kind.NODE_TABLES)) {
+		if (former.kind() == Kind.SHARED_TABLES) {
+			return former.remedy() + ((mode() == ClusterMode.DIRECTORY)
+					? ". Don't do so on a developer's machine if they are those of a deployment" : "");
+		}
+		if (mode() == ClusterMode.DATABASE) {
+			return "move them to the database, as docs/moving.md describes. They belong to node %s of the cluster '%s'"
+				.formatted(owner.node().value(), owner.cluster());
+		}
+		if (mode() == ClusterMode.STATIC || (mode() == ClusterMode.NETWORK && former.kind() != Kind.NODE_TABLES)) {
 			return former.remedy();
 		}
-		return (mode() == ClusterMode.DATABASE) ? "move them to the database, as docs/moving.md describes"
-				: "set 'omnipaxos.server.pid' to %s, and 'omnipaxos.cluster.name' to '%s'"
-					.formatted(owner.node().value(), owner.cluster());
+		return "set 'omnipaxos.server.pid' to %s, 'omnipaxos.cluster.name' to '%s', and 'omnipaxos.cluster.nodes' as before"
+			.formatted(owner.node().value(), owner.cluster());
 	}
 
 	private ClusterMode mode() {
