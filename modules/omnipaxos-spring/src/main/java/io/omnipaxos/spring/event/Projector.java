@@ -136,7 +136,9 @@ final class Projector {
 		}
 		throw new PositionUnavailableException(
 				("The projection %s of %s already has the position with this name, and may use the same tables."
-						+ " Rename this projection, of %s. Or, if it should empty and fill the tables, run: %s")
+						+ " This one is of %s. If that is the same log, give it its previous name with"
+						+ " @ReplicatedState(name), @ReplicatedEntry(name) or 'omnipaxos.cluster.name'. If it has other"
+						+ " tables, rename this projection. Or, if it should empty and fill the tables, run: %s")
 					.formatted(this.settings.name(), found.owner(), this.owner, Continuation.startingOver(found)),
 				null);
 	}

@@ -166,7 +166,8 @@ class PositionTests {
 		this.tables.update("DELETE FROM omnipaxos_projection WHERE name <> 'plain'");
 		try (ProjectingApplication application = start(other, FillingPlain.class)) {
 			Awaitility.await()
-				.untilAsserted(() -> assertThat(reasons(application)).contains("of shop/seats already has"));
+				.untilAsserted(() -> assertThat(reasons(application)).contains("of shop/seats already has",
+						"@ReplicatedState(name)", "'omnipaxos.cluster.name'", "If it has other tables, rename"));
 			assertThat(seats()).contains("A1", "A2");
 		}
 	}
