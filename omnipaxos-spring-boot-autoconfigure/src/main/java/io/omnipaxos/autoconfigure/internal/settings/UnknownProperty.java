@@ -23,7 +23,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * A key that is no property of this library, although it is below {@code omnipaxos}, or
- * only differs from a property by a typing error in that prefix.
+ * only differs from a property by a typing error in that prefix, or by its indentation.
  *
  * @param key the key as it was written
  * @param nearest the most similar property
@@ -48,7 +48,7 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 	public static List<UnknownProperty> in(ConfigurableEnvironment environment) {
 		List<Setting> settings = environment.getPropertySources().stream().flatMap(Setting::in).toList();
 		List<Setting> own = settings.stream()
-			.filter((setting) -> setting.hasPrefix() || setting.resemblesPrefix())
+			.filter((setting) -> setting.hasPrefix() || setting.resemblesPrefix() || setting.isIndented())
 			.toList();
 		if (own.isEmpty()) {
 			return List.of();
@@ -85,12 +85,17 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 		// OMNIPAXOS_UI_CONFIG_FILE may also stand for 'omnipaxos-ui.config-file'.
 		boolean surelyOurs = setting.hasPrefix() && !setting.variable();
 		return known.all()
-			.filter((name) -> setting.hasPrefix() || hasTheWords(setting.name(), name))
+			.filter((name) -> setting.hasPrefix() || hasTheWords(setting.name(), name)
+					|| endsWith(typed, elementsOf(name)))
 			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
 				.thenComparingInt((name) -> edits(lettersOf(setting.name()), lettersOf(name))))
 			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
 					surelyOurs ? distance(typed, elementsOf(name)) <= TYPO
 							: hasTheWords(setting.name(), name) || isMisplaced(setting.name(), name, known)));
+	}
+
+	private static boolean endsWith(List<String> typed, List<String> known) {
+		return typed.size() > known.size() && typed.subList(typed.size() - known.size(), typed.size()).equals(known);
 	}
 
 	/** Returns whether a key is in one of our groups, and has a property's last word. */
@@ -188,6 +193,11 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 		boolean hasPrefix() {
 			return PREFIXES.stream().anyMatch((prefix) -> prefix.isAncestorOf(this.name));
+		}
+
+		/** A variable has no indentation, but may have the application's prefix. */
+		boolean isIndented() {
+			return !this.variable && elementsOf(this.name).indexOf(PREFIX) > 0;
 		}
 
 		boolean resemblesPrefix() {

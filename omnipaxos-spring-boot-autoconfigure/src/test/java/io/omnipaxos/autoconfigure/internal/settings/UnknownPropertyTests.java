@@ -27,6 +27,8 @@ class UnknownPropertyTests {
 			omnipaxos.discovery.dns,            omnipaxos.cluster.discovery,  true
 			omnipaxos.cluster.discovery.dns,    omnipaxos.cluster.discovery,  true
 			spring.omnipaxos.cluster.discovery, omnipaxos.cluster.discovery,  true
+			server.omnipaxos.cluster.discovery, omnipaxos.cluster.discovery,  false
+			spring.jpa.omnipaxos.server.pid,    omnipaxos.server.pid,         false
 			omnipaxo.cluster.discovery,         omnipaxos.cluster.discovery,  true
 			omnipaxo.discovery,                 omnipaxos.cluster.discovery,  true
 			omnipaxoss.cluster.discovery,       omnipaxos.cluster.discovery,  true
@@ -68,7 +70,7 @@ class UnknownPropertyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "omnipaxos-ui.config-file", "omnipaxos-a.server.pid", "OMNIPAXOS1_SERVER_PID",
-			"omnitaxes.discovery", "omni" })
+			"omnitaxes.discovery", "omni", "shop.omnipaxos.url", "SHOP_OMNIPAXOS_SERVER_PID" })
 	void theKeysOfTheApplicationMayResembleThePrefix(String key) {
 		assertThat(UnknownProperty.in(environment(key, "1"))).isEmpty();
 	}
