@@ -38,8 +38,9 @@ public enum Surroundings {
 			"org.springframework.boot.test.", "org.testng.", "io.omnipaxos.boot.test." };
 
 	/** Variables of platforms that Spring Boot does not detect. */
-	private static final List<String> PLATFORM_VARIABLES = List.of("K_REVISION", "GAE_INSTANCE",
-			"CONTAINER_APP_REPLICA_NAME", "ECS_CONTAINER_METADATA_URI_V4", "FLY_ALLOC_ID");
+	private static final List<String> PLATFORM_VARIABLES = List.of("K_REVISION", "CLOUD_RUN_JOB",
+			"CLOUD_RUN_WORKER_POOL", "GAE_INSTANCE", "CONTAINER_APP_REPLICA_NAME", "ECS_CONTAINER_METADATA_URI_V4",
+			"FLY_ALLOC_ID", "RAILWAY_REPLICA_ID", "RENDER_INSTANCE_ID");
 
 	/** Returns where this application runs. */
 	public static Surroundings of(Environment environment) {

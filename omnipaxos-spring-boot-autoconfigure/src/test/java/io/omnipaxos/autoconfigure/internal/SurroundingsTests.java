@@ -20,8 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SurroundingsTests {
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { "VCAP_APPLICATION", "DYNO", "NOMAD_ALLOC_ID", "K_REVISION", "ECS_CONTAINER_METADATA_URI_V4" })
+	@ValueSource(strings = { "VCAP_APPLICATION", "DYNO", "NOMAD_ALLOC_ID", "K_REVISION", "CLOUD_RUN_JOB",
+			"ECS_CONTAINER_METADATA_URI_V4", "RAILWAY_REPLICA_ID" })
 	void everyCloudPlatformHasContainers(String variable) {
 		MockEnvironment environment = new MockEnvironment().withProperty(variable, "1");
 		assertThat(outsideOfTheTest(environment)).isEqualTo(Surroundings.CONTAINER);
