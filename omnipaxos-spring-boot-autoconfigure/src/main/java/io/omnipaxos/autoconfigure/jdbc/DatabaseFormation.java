@@ -43,6 +43,8 @@ final class DatabaseFormation implements ClusterFormation {
 
 	private final boolean embedded;
 
+	private final boolean file;
+
 	/**
 	 * Creates a formation.
 	 * @param weakness why commits are not durable, or {@code null} if they are
@@ -53,6 +55,7 @@ final class DatabaseFormation implements ClusterFormation {
 		this.weakness = weakness;
 		this.entryLimit = tables.entryLimit();
 		this.embedded = tables.isEmbedded();
+		this.file = tables.isFile();
 		this.transport = new SharedTransport(tables::connect, MemoryStorages.create(maxBytes), instanceName());
 	}
 
@@ -104,6 +107,10 @@ final class DatabaseFormation implements ClusterFormation {
 			return new DataSafety("in a database in memory, which other processes don't share",
 					"until this process ends", null);
 		}
+		if (this.file) {
+			return new DataSafety("in a database file, which other machines don't share",
+					"a crash of all instances, but not the loss of that file", null);
+		}
 		return new DataSafety("in the tables omnipaxos_shared_* of the database",
 				"a crash of all instances, and is as durable as the database: a fail-over to an asynchronous standby"
 						+ " loses the latest writes",
@@ -113,6 +120,10 @@ final class DatabaseFormation implements ClusterFormation {
 	@Override
 	public void customize(OmniPaxosNode.Builder builder) {
 		this.transport.configure(builder);
+		if (this.file) {
+			logger.warn("The database is a file: each machine or container is a separate cluster. If there are several,"
+					+ " set 'spring.datasource.url' to a database server");
+		}
 		if (this.embedded) {
 			logger.warn("The database is in the memory of this process: each instance is a separate cluster, and loses"
 					+ " its data when it stops. Outside of tests, set 'spring.datasource.url' to a database server");

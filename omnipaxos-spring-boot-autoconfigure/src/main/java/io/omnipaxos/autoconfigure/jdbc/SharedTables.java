@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.jdbc;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
@@ -10,6 +11,8 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.core.internal.shared.EntryLimit;
@@ -24,6 +27,8 @@ final class SharedTables {
 
 	/** Two that an instance keeps, and one for the application. */
 	private static final int MIN_CONNECTIONS = 3;
+
+	private static final Pattern H2_FILE = Pattern.compile("jdbc:h2:(?!mem|tcp:|ssl:)");
 
 	private final DataSource dataSource;
 
@@ -77,6 +82,12 @@ final class SharedTables {
 	/** Returns whether the database is in the memory of this process. */
 	boolean isEmbedded() {
 		return EmbeddedDatabaseConnection.isEmbedded(this.dataSource);
+	}
+
+	/** Returns whether the database is a file of H2, which only this machine has. */
+	boolean isFile() {
+		ConnectionCallback<String> url = (connection) -> String.valueOf(connection.getMetaData().getURL());
+		return H2_FILE.matcher(new JdbcTemplate(this.dataSource).execute(url)).lookingAt();
 	}
 
 	EntryLimit entryLimit() {

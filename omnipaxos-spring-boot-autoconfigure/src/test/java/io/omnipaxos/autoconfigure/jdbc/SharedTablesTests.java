@@ -1,5 +1,6 @@
 package io.omnipaxos.autoconfigure.jdbc;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
@@ -9,6 +10,7 @@ import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -59,6 +61,13 @@ class SharedTablesTests {
 	void aDatabaseInMemoryIsNotSaidToSurviveTheInstances() {
 		DatabaseFormation formation = new DatabaseFormation("kv", new SharedTables(this.database, "kv"), null, 1 << 20);
 		assertThat(formation.safety(formation.transport().storage()).survives()).startsWith("until this process ends");
+	}
+
+	@Test
+	void aDatabaseFileIsNotSaidToBeShared(@TempDir Path directory) {
+		SharedTables tables = new SharedTables(new DriverManagerDataSource("jdbc:h2:" + directory.resolve("kv")), "kv");
+		DatabaseFormation formation = new DatabaseFormation("kv", tables, null, 1 << 20);
+		assertThat(formation.safety(formation.transport().storage()).place()).endsWith("other machines don't share");
 	}
 
 	private void start(String cluster, String... givenUp) {
