@@ -41,6 +41,10 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
 
+	private static final String DISCOVERY = PREFIX + ".cluster.discovery";
+
+	private static final Pattern MODE = Pattern.compile("database|dns:.+");
+
 	/** Most letters that a typing error changes. */
 	private static final int TYPO = 2;
 
@@ -48,7 +52,8 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 	public static List<UnknownProperty> in(ConfigurableEnvironment environment) {
 		List<Setting> settings = environment.getPropertySources().stream().flatMap(Setting::in).toList();
 		List<Setting> own = settings.stream()
-			.filter((setting) -> setting.hasPrefix() || setting.resemblesPrefix() || setting.isIndented())
+			.filter((setting) -> setting.hasPrefix() || setting.resemblesPrefix() || setting.isIndented()
+					|| setting.namesMode())
 			.toList();
 		if (own.isEmpty()) {
 			return List.of();
@@ -81,6 +86,9 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 	}
 
 	private static Optional<UnknownProperty> nearest(Setting setting, KnownProperties known) {
+		if (setting.namesMode()) {
+			return Optional.of(new UnknownProperty(setting.key(), DISCOVERY, setting.hasPrefix()));
+		}
 		List<String> typed = elementsOf(setting.name());
 		// OMNIPAXOS_UI_CONFIG_FILE may also stand for 'omnipaxos-ui.config-file'.
 		boolean surelyOurs = setting.hasPrefix() && !setting.variable();
@@ -198,6 +206,11 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 		/** A variable has no indentation, but may have the application's prefix. */
 		boolean isIndented() {
 			return !this.variable && elementsOf(this.name).indexOf(PREFIX) > 0;
+		}
+
+		/** Its value shows what {@code omnipaxos.cluster.mode} was meant as. */
+		boolean namesMode() {
+			return (hasPrefix() || DISCOVERY.equals(PREFIX + "." + this.key)) && MODE.matcher(value()).matches();
 		}
 
 		boolean resemblesPrefix() {

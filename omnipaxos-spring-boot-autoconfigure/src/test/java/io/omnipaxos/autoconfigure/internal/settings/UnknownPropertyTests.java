@@ -93,6 +93,14 @@ class UnknownPropertyTests {
 			.containsExactly(true);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "omnipaxos.cluster.mode, database, true", "OMNIPAXOS_DISCOVERY_URL, dns:shop-peers, true",
+			"cluster.discovery, dns:shop-peers, false" })
+	void aKeyWithTheValueOfADiscoveryIsMeantAsThat(String key, String value, boolean misspelt) {
+		assertThat(UnknownProperty.in(environment(key, value)))
+			.containsExactly(new UnknownProperty(key, "omnipaxos.cluster.discovery", misspelt));
+	}
+
 	@Test
 	void aVariableThatAPlaceholderNamesIsInUse() {
 		assertThat(UnknownProperty.in(environment("OMNIPAXOS_SECRET", "hidden")
