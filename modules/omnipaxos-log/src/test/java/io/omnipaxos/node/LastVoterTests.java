@@ -160,6 +160,34 @@ class LastVoterTests extends DroppedLogFixture {
 		this.losesQuestions = true;
 		assertWaits(handOver, 3);
 
+		moveVoteByAnotherNode();
+		assertWaits(handOver, 2);
+		this.losesQuestions = false;
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	@Test
+	void theLastVoterOfALogWaitsForANewVoterThatOnlyOthersReach() {
+		rollBackToOneNode();
+		startWithoutAVote(SLOW);
+		assertKept(SLOW);
+		awaitSlowNodeAt(3, 4, 5);
+		askSlowNode(2);
+		this.cluster.network().cut(new NodeId(3), new NodeId(SLOW));
+		this.cluster.network().cut(new NodeId(SLOW), new NodeId(3));
+
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+		moveVoteByAnotherNode();
+		assertWaits(handOver, 4);
+		this.cluster.network().healAll();
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	private void moveVoteByAnotherNode() {
 		this.lost = (log) -> false;
 		await().until(() -> {
 			if (node(3).log(TEXTS).isLeader()) {
@@ -167,11 +195,47 @@ class LastVoterTests extends DroppedLogFixture {
 			}
 			return node(3).log(TEXTS).status().learner();
 		});
-		assertWaits(handOver, 2);
-		this.losesQuestions = false;
-		leave(3);
+	}
 
-		assertKept(SLOW);
+	/** A leader asks all nodes, each time after an answer or its timeout. */
+	private void askSlowNode(int times) {
+		int enough = this.questions.get() + times;
+		await().until(() -> {
+			if (!node(3).log(TEXTS).isLeader()) {
+				node(3).log(TEXTS).tryBecomeLeader();
+			}
+			return this.questions.get() >= enough;
+		});
+	}
+
+	/** It keeps its vote in the other log, as there is only one successor. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theLastVoterOfALogGivesUpOnAVoterThatHasCrashed(boolean stillVotesInIt) {
+		start(WITH, 1, 2, 3, SLOW);
+		write(SLOW, WISHES);
+		leave(2);
+		awaitVoters(3, WISHES, 1, 3, SLOW);
+		start(WITHOUT, 4);
+		write(4, TEXTS);
+		this.found = node(4).configuration();
+		askSlowNode(2);
+		if (stillVotesInIt) {
+			leave(1);
+			kill(SLOW);
+		}
+		else {
+			kill(SLOW);
+			askSlowNode(3);
+			leave(1);
+			awaitVoters(3, WISHES, 3);
+		}
+		start(WITHOUT, 5);
+		write(5, TEXTS);
+
+		resultOf(node(3).handOverVote(Duration.ZERO));
+
+		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
 	}
 
 	@Test

@@ -56,6 +56,9 @@ final class Candidacy {
 	/** The latest hand-over that the ticks have seen. */
 	private @Nullable CompletableFuture<Void> announced;
 
+	/** The latest hand-over that has run out of patience. */
+	private volatile @Nullable CompletableFuture<Void> impatient;
+
 	Candidacy(NodeId self, VoterRules rules, ChangeContext context, MissedVoters missed) {
 		this.self = self;
 		this.rules = rules;
@@ -101,7 +104,7 @@ final class Candidacy {
 	 * of reach now.
 	 */
 	Set<String> offered() {
-		if (!stops() || Duration.ofNanos(System.nanoTime() - this.stopNanos).compareTo(patience()) >= 0) {
+		if (!isPatient()) {
 			return Set.of();
 		}
 		Map<NodeId, Answer> heard = this.context.survey().heard();
@@ -111,6 +114,15 @@ final class Candidacy {
 			.map((replica) -> replica.view().log())
 			.filter((log) -> unknown || heard.values().stream().anyMatch((answer) -> answer.needs(log)))
 			.collect(Collectors.toSet());
+	}
+
+	/** Patience does not return, although it is longer once the vote has moved. */
+	private boolean isPatient() {
+		CompletableFuture<Void> open = this.handOver;
+		if (open != null && Duration.ofNanos(System.nanoTime() - this.stopNanos).compareTo(patience()) >= 0) {
+			this.impatient = open;
+		}
+		return open != null && open != this.impatient;
 	}
 
 	/**
@@ -251,7 +263,7 @@ final class Candidacy {
 
 	private boolean isHandedOver(Replica replica, ClusterConfig present, LogHolders holders) {
 		boolean behind = holders.isPaused(replica) || holders.staysOnDisks(replica, present.nodes())
-				|| (!replica.equals(this.context.first()) && holders.isLeftBehind(replica, present));
+				|| (!replica.equals(this.context.first()) && holders.isLeftBehind(replica, present, isPatient()));
 		return behind || replica.view().isStopped() || LogReport.of(replica).waits()
 				|| Readiness.decidesIn(present, replica);
 	}

@@ -176,18 +176,23 @@ final class LogHolders {
 	 * Returns whether no node that stays takes a log over. A successor may have copied a
 	 * part of it since its last answer, and can only get the rest from the earlier
 	 * voters.
+	 * @param patient whether this node still waits for nodes that are out of reach
 	 */
-	boolean isLeftBehind(Replica replica, ClusterConfig present) {
+	boolean isLeftBehind(Replica replica, ClusterConfig present, boolean patient) {
 		String log = replica.view().log();
 		boolean moves = replica.view().status().configuration().configurationId() >= present.configurationId()
-				|| present.nodes().stream().anyMatch((voter) -> mayTakeOver(voter, log));
+				|| present.nodes().stream().anyMatch((voter) -> mayTakeOver(voter, log, patient));
 		return !isKept(log) && (!moves || isOnDisks(replica) || replica.view().indexes().decided() == 0);
 	}
 
-	/** A new voter has answered the node that chose it, but perhaps not this one. */
-	private boolean mayTakeOver(NodeId voter, String log) {
+	/**
+	 * A new voter has answered the node that chose it, but perhaps not this one. One that
+	 * is out of reach may also have crashed.
+	 */
+	private boolean mayTakeOver(NodeId voter, String log, boolean patient) {
+		boolean connected = this.context.isConnected(voter);
 		Answer last = this.answers.getOrDefault(voter, this.context.survey().heard().get(voter));
-		return (last != null) ? last.knows(log) && !last.stops() : this.context.isConnected(voter);
+		return (last != null) ? last.knows(log) && !last.stops() && (connected || patient) : connected;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.omnipaxos.node.internal.members;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -208,7 +209,7 @@ final class Survey {
 
 	/** Returns the last answer of each other node, even if that is now out of reach. */
 	Map<NodeId, Answer> heard() {
-		return Map.copyOf(this.heard);
+		return Collections.unmodifiableMap(this.heard);
 	}
 
 	/** Returns whether a node has neither answered nor failed to. */
