@@ -45,7 +45,8 @@ public final class FollowOptions {
 	 * Passes an entry to the listener again as long as it throws an exception: until a
 	 * database is available again, for example, or until this node is upgraded to a
 	 * version that can process the entry. Later entries have to wait. An {@link Error}
-	 * still ends the subscription.
+	 * still ends the subscription. If the log had no leader, the pause ends once it has
+	 * one, unless the attempts are limited.
 	 * @param first first pause, which doubles each time
 	 * @param longest longest pause
 	 */

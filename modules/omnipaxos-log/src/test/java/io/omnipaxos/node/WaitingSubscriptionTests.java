@@ -9,8 +9,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 
 import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -97,6 +99,31 @@ class WaitingSubscriptionTests {
 		assertThat(this.node.log(NEW).follow(subscription.position(), this::take).reached(4)).succeedsWithin(PATIENCE);
 		assertThat(this.seen).containsExactly(new Old(Status.OPEN), new New(NewStatus.RETURNED),
 				new New(NewStatus.OPEN), new New(NewStatus.OPEN));
+	}
+
+	/** As a projection does that can't compare its position with the log yet. */
+	@Test
+	void aListenerThatFailsWithoutALeaderIsCalledAgainOnceThereIsOne() {
+		try (TestCluster cluster = TestCluster.of(3)) {
+			LongStream.of(1, 2, 3).mapToObj(NodeId::new).forEach(cluster::start);
+			ReplicatedLog<String> log = cluster.node(new NodeId(1)).log(TestCluster.TEXTS);
+			long index = TestCluster.resultOf(log.append("first")).index();
+			TestCluster.resultOf(log.awaitDecided(index + 1));
+			cluster.network().isolate(new NodeId(1));
+			await().until(() -> log.status().peers().stream().noneMatch(PeerStatus::connected)
+					&& !log.status().connectivity().leader());
+			AtomicInteger calls = new AtomicInteger();
+			Subscription subscription = log.follow(index, (entry) -> {
+				if (calls.incrementAndGet() == 1) {
+					throw new IllegalStateException("no leader");
+				}
+			}, FollowOptions.DEFAULT.retrying(Duration.ofHours(1), Duration.ofHours(1)));
+			await().until(() -> subscription.status().condition() == Condition.WAITING);
+
+			cluster.network().healAll();
+
+			assertThat(subscription.reached(index + 1)).succeedsWithin(PATIENCE);
+		}
 	}
 
 	/** A client should use another node. */

@@ -115,8 +115,8 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.followingState = listener instanceof StateFollower<T>;
 		this.feed = this.followingState ? SubscriptionFeed.ofEvents()
 				: SubscriptionFeed.ofEntries((this.state != null) ? this.state::isAwaited : () -> true);
-		this.listener = new RetryingListener<>(log, mapper, listener, Subscriptions.named(options, listener),
-				this.feed);
+		this.listener = new RetryingListener<>(log, mapper, listener, Subscriptions.named(options, listener), this.feed,
+				() -> view().status().connectivity().leader());
 		this.barriers = barriers;
 		this.onEnd = onEnd;
 		this.thread = threads.newThread(this::run);

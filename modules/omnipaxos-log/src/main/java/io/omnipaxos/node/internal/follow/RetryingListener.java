@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.follow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -52,6 +53,8 @@ final class RetryingListener<T> {
 
 	private final SubscriptionFeed feed;
 
+	private final BooleanSupplier hasLeader;
+
 	/** Why the next entry is retried after a pause. */
 	private volatile @Nullable HoldUp waiting;
 
@@ -59,7 +62,7 @@ final class RetryingListener<T> {
 	private volatile @Nullable HoldUp paused;
 
 	RetryingListener(String log, Function<LogEntry<Payload>, LogEntry<T>> mapper, LogListener<T> listener,
-			FollowOptions options, SubscriptionFeed feed) {
+			FollowOptions options, SubscriptionFeed feed, BooleanSupplier hasLeader) {
 		this.name = Objects.requireNonNull(options.name());
 		this.log = log;
 		this.mapper = mapper;
@@ -69,6 +72,7 @@ final class RetryingListener<T> {
 		this.pauses = new Backoff(Objects.requireNonNullElse(options.firstPause(), Duration.ZERO),
 				options.longestPause());
 		this.feed = feed;
+		this.hasLeader = hasLeader;
 	}
 
 	/** Returns the name of the subscription. */
@@ -126,6 +130,7 @@ final class RetryingListener<T> {
 	<E> boolean give(Consumer<? super E> call, E element, long position) {
 		Duration pause = this.options.firstPause();
 		int attempts = 0;
+		boolean leaderless = false;
 		while (mayGoOn(position)) {
 			try {
 				call.accept(element);
@@ -149,11 +154,36 @@ final class RetryingListener<T> {
 					pause = this.pauses.first();
 				}
 				else {
+					leaderless |= lacksLeader();
 					failed(ex, position, pause);
-					this.feed.pause(pause, position);
-					pause = (this.options.firstPause() != null) ? this.pauses.after(pause) : null;
+					boolean early = rest(pause, position, leaderless);
+					leaderless = lacksLeader();
+					pause = (early || this.options.firstPause() == null) ? this.options.firstPause()
+							: this.pauses.after(pause);
 				}
 			}
+		}
+		return false;
+	}
+
+	/** A limited number of attempts is not to be used up by elections. */
+	private boolean lacksLeader() {
+		return this.options.attempts() == 0 && !this.hasLeader.getAsBoolean();
+	}
+
+	/**
+	 * Waits for the next attempt. The listener may have needed the cluster, and a log
+	 * that a release adds has no leader for so long that the pauses get long, too.
+	 * @param untilLeader whether a leader ends the pause
+	 * @return whether one did
+	 */
+	private boolean rest(Duration pause, long position, boolean untilLeader) {
+		long end = System.nanoTime() + pause.toNanos();
+		for (long left = pause.toNanos(); left > 0 && this.feed.ended() == null; left = end - System.nanoTime()) {
+			if (untilLeader && !lacksLeader()) {
+				return true;
+			}
+			this.feed.pause(Duration.ofNanos(untilLeader ? Math.min(left, LOOK.toNanos()) : left), position);
 		}
 		return false;
 	}
