@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.ReplicaStatus;
@@ -44,6 +45,11 @@ public final class NodeHealth {
 	/** States by the names of their logs. */
 	private final Map<String, StateHealthCheck> states = new ConcurrentHashMap<>();
 
+	/** When logs were last found to wait for an upgrade, by their names. */
+	private final Map<String, Long> awaitedAt = new ConcurrentHashMap<>();
+
+	private final LongSupplier clock;
+
 	private volatile long startedAt;
 
 	/**
@@ -51,7 +57,12 @@ public final class NodeHealth {
 	 * {@link HealthCode#NOT_STARTED}.
 	 */
 	public NodeHealth(OmniPaxosNode node) {
+		this(node, System::nanoTime);
+	}
+
+	NodeHealth(OmniPaxosNode node, LongSupplier clock) {
 		this.node = node;
+		this.clock = clock;
 		this.tolerance = node.tolerance();
 	}
 
@@ -75,13 +86,13 @@ public final class NodeHealth {
 	 */
 	public void check() {
 		if (this.logs.isEmpty()) {
-			this.startedAt = System.nanoTime();
+			this.startedAt = this.clock.getAsLong();
 			Replicated.allOn(this.node).forEach(this::include);
 		}
 		for (ReplicatedLog<?> log : this.node.logs()) {
 			LogHealth watch = this.logs.computeIfAbsent(log.name(),
-					(name) -> new LogHealth(log::status, System::nanoTime, this.node::nameOf));
-			if (isAwaited(log)) {
+					(name) -> new LogHealth(log::status, this.clock, this.node::nameOf));
+			if (isAwaitedNow(log)) {
 				watch.excuse();
 			}
 			watch.check();
@@ -102,12 +113,31 @@ public final class NodeHealth {
 	}
 
 	/**
+	 * The end of a wait only counts after the tolerance, too: a node can't tell that a
+	 * log waits while the other logs elect a leader, and listeners need a moment once it
+	 * has started.
+	 */
+	private boolean isAwaited(ReplicatedLog<?> log) {
+		Long last = this.awaitedAt.get(log.name());
+		return isAwaitedNow(log) || (last != null && this.clock.getAsLong() - last <= this.tolerance.toNanos());
+	}
+
+	/** While a node starts, any log may seem to wait for a moment. */
+	private boolean isAwaitedNow(ReplicatedLog<?> log) {
+		boolean awaited = waitsForUpgrade(log);
+		if (awaited && this.logs.values().stream().anyMatch(LogHealth::hasServed)) {
+			this.awaitedAt.put(log.name(), this.clock.getAsLong());
+		}
+		return awaited;
+	}
+
+	/**
 	 * Returns whether a new log only waits for the upgrade of the application on most
 	 * nodes, or on all nodes if the members have changed before. Health does not report
 	 * such a log, as a rolling upgrade would otherwise stop at the first node. The log
 	 * may contain entries if the release was rolled back and is deployed again.
 	 */
-	private boolean isAwaited(ReplicatedLog<?> log) {
+	private boolean waitsForUpgrade(ReplicatedLog<?> log) {
 		if (this.node.isAwaited(log.name())) {
 			return true;
 		}
@@ -120,7 +150,7 @@ public final class NodeHealth {
 				|| (status.role() == Role.FOLLOWING && status.connectivity().leader());
 		LogHealth watch = this.logs.get(log.name());
 		boolean used = status.indexes().accepted() > 0 && (watch == null || watch.hasServed());
-		if (status.learner() || serves || used || System.nanoTime() - this.startedAt < this.tolerance.toNanos()) {
+		if (status.learner() || serves || used || this.clock.getAsLong() - this.startedAt < this.tolerance.toNanos()) {
 			return false;
 		}
 		int without = peersWithout(log).size();
