@@ -46,7 +46,7 @@ class RefusedMemberChangeTests {
 	void aNodeThatDoesNotRunIsWaitedForAndNothingChanges() {
 		try (TestCluster cluster = TestCluster.of(1).start()) {
 			resultOf(cluster.log(N1).readBarrier());
-			awaitObstacle(cluster.node(N1), MemberChange.adding(4), "n4 has not answered");
+			awaitObstacle(cluster.node(N1), MemberChange.adding(4), "n4 has not answered (not reachable)");
 			assertThat(cluster.node(N1).configuration()).isEqualTo(cluster.config());
 			assertThat(cluster.node(N1).mayGoOnIn()).isNull();
 		}

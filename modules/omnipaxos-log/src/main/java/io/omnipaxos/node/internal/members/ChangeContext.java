@@ -45,7 +45,7 @@ final class ChangeContext {
 		this.remembered = remembered;
 		this.survey = survey;
 		this.known = known;
-		this.readiness = new Readiness(replicas, survey);
+		this.readiness = new Readiness(replicas, survey, transport);
 	}
 
 	/** Returns the logs, sorted by their names. */

@@ -12,6 +12,8 @@ import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
 import io.omnipaxos.node.internal.members.Survey.Answer;
@@ -28,9 +30,12 @@ final class Readiness {
 
 	private final Survey survey;
 
-	Readiness(Map<String, Replica> replicas, Survey survey) {
+	private final Transport transport;
+
+	Readiness(Map<String, Replica> replicas, Survey survey, Transport transport) {
 		this.replicas = replicas;
 		this.survey = survey;
+		this.transport = transport;
 	}
 
 	/**
@@ -190,10 +195,12 @@ final class Readiness {
 						present.writeQuorum(), present));
 	}
 
-	private static @Nullable Obstacle ofNode(NodeId node, @Nullable Answer answer, String log, ClusterConfig present) {
+	private @Nullable Obstacle ofNode(NodeId node, @Nullable Answer answer, String log, ClusterConfig present) {
 		if (answer == null) {
-			return Obstacle.passing(
-					"%s has not answered. It has to be running, and needs the addresses of the others".formatted(node));
+			PeerConnection connection = this.transport.connections().get(node);
+			String cause = (connection == null || connection.connected()) ? "" : " (%s)".formatted(connection.detail());
+			return Obstacle.passing("%s has not answered%s. It has to be running, and needs the addresses of the others"
+				.formatted(node, cause));
 		}
 		if (answer.stops()) {
 			return Obstacle.lasting("%s is stopping".formatted(node));
