@@ -41,6 +41,10 @@ final class FormerDirectories {
 
 	private static final Pattern OF_ROCKSDB = Pattern.compile("\\d+\\.(log|sst)");
 
+	/** Emptying the directory in the settings could delete the logs below it. */
+	private static final String MOVE_TO_A_DISK = "move them to a new directory, as docs/moving.md describes, and set"
+			+ " the path of the storage to that. This start has used the present one";
+
 	private final Environment environment;
 
 	private final Storage.@Nullable Type selected;
@@ -64,26 +68,29 @@ final class FormerDirectories {
 		// A test has nothing to do with the developer's logs.
 		if (Surroundings.of(this.environment) != Surroundings.TEST) {
 			Path own = new MachineDirectory(this.application.directory()).log();
-			Stream.concat(Stream.of(own), usualDirectories())
-				.distinct()
-				.filter((log) -> !isSelected(log) && (mayHaveLogs(log, Storage.Type.FILE)
-						|| (!log.equals(own) && mayHaveLogs(log, Storage.Type.ROCKSDB))))
-				.forEach((log) -> found.add(former(log, Storage.Type.FILE,
-						log.equals(own) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME,
-						"empty the directory that this start has prepared, and move them there, as docs/moving.md describes")));
+			for (Path log : Stream.concat(Stream.of(own), usualDirectories()).distinct().toList()) {
+				boolean files = mayHaveLogs(log, Storage.Type.FILE);
+				if (!isSelected(log) && (files || mayHaveLogs(log, Storage.Type.ROCKSDB))) {
+					Kind kind = (files && log.equals(own)) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME;
+					found.add(former(log, Storage.Type.FILE, kind, MOVE_TO_A_DISK));
+				}
+			}
 		}
 		return found;
 	}
 
-	/** The path of another mode may have been that directory, or a folder in it. */
+	/** The path of another mode may have been that directory, or one or two below it. */
 	private static Stream<Path> usualDirectories() {
-		Path all = ApplicationName.DIRECTORIES;
-		return Stream.concat(Stream.of(all), Stream.of(Objects.requireNonNullElse(all.toFile().list(), new String[0]))
-			// The root of a volume has it, and only root can read it.
-			.filter((folder) -> !folder.equals("lost+found"))
-			.sorted()
-			.map(all::resolve)
-			.flatMap((folder) -> Stream.of(folder, new MachineDirectory(folder).log())));
+		return withContents(ApplicationName.DIRECTORIES).flatMap(FormerDirectories::withContents);
+	}
+
+	private static Stream<Path> withContents(Path directory) {
+		return Stream.concat(Stream.of(directory),
+				Stream.of(Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
+					// The root of a volume has it, and only root can read it.
+					.filter((name) -> !name.equals("lost+found"))
+					.sorted()
+					.map(directory::resolve));
 	}
 
 	private boolean isSelected(Path log) {

@@ -157,6 +157,9 @@ final class FormerStorages {
 	}
 
 	private String remedy(FormerStorage former, NodeIdentity owner) {
+		if (owner.cluster().contains(MOVED)) {
+			return "use the settings for the storage that they were moved to: this is only the original of that move";
+		}
 		if (former.kind() == Kind.SHARED_TABLES) {
 			return former.remedy() + ((mode() == ClusterMode.DIRECTORY)
 					? ". Don't do so on a developer's machine if they are those of a deployment" : "");

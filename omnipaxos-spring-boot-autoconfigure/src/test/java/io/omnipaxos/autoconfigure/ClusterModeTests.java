@@ -69,6 +69,7 @@ import io.omnipaxos.storage.tool.StorageTool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -261,18 +262,31 @@ class ClusterModeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "file", "rocksdb" })
+	@CsvSource({ "file,renamed", "rocksdb,renamed", "file,renamed/1", "rocksdb,modes/log" })
 	@ExtendWith(OutputCaptureExtension.class)
-	void aDiskNextToTheDirectoriesOfThisMachineIsNamedInAWarning(String type, CapturedOutput output) {
-		Path disk = Path.of("data", "omnipaxos", "renamed");
+	void aDiskNextToTheDirectoriesOfThisMachineIsNamedInAWarning(String type, String folder, CapturedOutput output) {
+		Path disk = Path.of("data", "omnipaxos", folder);
 		String settings = "server.pid=1 cluster.nodes=1 storage.type=%s storage.%s.path=%s".formatted(type, type, disk);
 		outsideOfTheTest(settings, (context) -> context.registerBean(SmartInitializingSingleton.class,
 				() -> () -> context.getBean(StorageFactory.class).prepare(List.of("orders"))));
 		outsideOfTheTest(settings);
 		assertThat(output).doesNotContain("the directory " + disk);
 
-		outsideOfTheTest("cluster.discovery=directory");
+		outsideOfTheTest(disk.equals(LOG) ? "cluster.discovery=database" : "cluster.discovery=directory");
 		assertThat(output).contains("does not use the logs in", "the directory " + disk);
+	}
+
+	@Test
+	void aDiskThatContainsTheLogOfThisMachineIsNotToBeEmptied() {
+		withLogOfThisMachine().close();
+
+		assertThat(remedyFor("cluster.discovery=dns:localhost storage.type=file storage.file.path=" + LOG.getParent()))
+			.startsWith("move them to a new directory");
+	}
+
+	private String remedyFor(String settings) {
+		Throwable refusal = NestedExceptionUtils.getMostSpecificCause(catchException(() -> outsideOfTheTest(settings)));
+		return ((LogsElsewhereException) refusal).remedy();
 	}
 
 	@Test
@@ -290,6 +304,8 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest("cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR/second"))
 			.isEqualTo("random modes File");
 		assertThat(output).contains("does not use the logs in", "the directory " + LOG);
+		// The tool does not move them a second time.
+		assertThat(remedyFor("cluster.discovery=database")).contains("the storage that they were moved to");
 	}
 
 	private DataSource database(String name) {
