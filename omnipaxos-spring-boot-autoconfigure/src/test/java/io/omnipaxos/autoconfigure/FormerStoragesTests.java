@@ -219,6 +219,22 @@ class FormerStoragesTests {
 		assertThat(output).contains("can't take over the log", "are in the database of the data source 'dataSource'");
 	}
 
+	/** A database that is down would delay that by the timeouts of its pool. */
+	@Test
+	void aFollowerOfAWriterThatHasStartedTakesOverWithoutASearch() {
+		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
+				"omnipaxos");
+		ApplicationContextRunner instance = this.release
+			.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class);
+		instance.run((writer) -> instance.run((follower) -> {
+			// A search would find these logs, and stop the follower.
+			appendOne(this.release);
+			writer.close();
+			assertThat(follower.getBean(OneLog.class).log.append("word")).succeedsWithin(OneLog.PATIENCE);
+		}));
+	}
+
 	@Test
 	void aDataSourceThatNeedsATenantIsNoReasonToFail(CapturedOutput output) {
 		appendOne(inFiles().withBean("tenants", DataSource.class, () -> {

@@ -61,6 +61,11 @@ final class FollowerStreams extends TransportDecorator {
 		return new Peers(next.configuration(), addresses, next.learner(), next.oldest());
 	}
 
+	/** Returns whether a writer has started: only then does it publish its address. */
+	synchronized boolean hasSeenWriter() {
+		return this.address != null;
+	}
+
 	boolean reachesWriter() {
 		PeerConnection connection = connections().get(SharedDirectory.WRITER);
 		return connection != null && connection.connected();

@@ -101,7 +101,10 @@ final class WriterFailover implements AutoCloseable {
 			return;
 		}
 		try {
-			this.storageCheck.accept(claim.storage());
+			// One that has started has passed the check, which may wait for a database.
+			if (!this.streams.hasSeenWriter()) {
+				this.storageCheck.accept(claim.storage());
+			}
 		}
 		catch (RuntimeException | Error ex) {
 			claim.close();
