@@ -201,24 +201,24 @@ class LastVoterTests extends DroppedLogFixture {
 	private void askSlowNode(int times) {
 		int enough = this.questions.get() + times;
 		await().until(() -> {
-			if (!node(3).log(TEXTS).isLeader()) {
-				node(3).log(TEXTS).tryBecomeLeader();
-			}
+			leadsOrTries(TEXTS);
 			return this.questions.get() >= enough;
 		});
+	}
+
+	private boolean leadsOrTries(EntryType<String> log) {
+		boolean leads = node(3).log(log).isLeader();
+		if (!leads) {
+			node(3).log(log).tryBecomeLeader();
+		}
+		return leads;
 	}
 
 	/** It keeps its vote in the other log, as there is only one successor. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void theLastVoterOfALogGivesUpOnAVoterThatHasCrashed(boolean stillVotesInIt) {
-		start(WITH, 1, 2, 3, SLOW);
-		write(SLOW, WISHES);
-		leave(2);
-		awaitVoters(3, WISHES, 1, 3, SLOW);
-		start(WITHOUT, 4);
-		write(4, TEXTS);
-		this.found = node(4).configuration();
+		voteWithSlowNode();
 		askSlowNode(2);
 		if (stillVotesInIt) {
 			leave(1);
@@ -236,6 +236,67 @@ class LastVoterTests extends DroppedLogFixture {
 		resultOf(node(3).handOverVote(Duration.ZERO));
 
 		assertThat(this.logged.toString(StandardCharsets.UTF_8)).contains(LAST_COPY);
+	}
+
+	/** Nodes 1, 3 and the slow one vote, and node 4 lacks the log. */
+	private void voteWithSlowNode() {
+		start(WITH, 1, 2, 3, SLOW);
+		write(SLOW, WISHES);
+		leave(2);
+		awaitVoters(3, WISHES, 1, 3, SLOW);
+		start(WITHOUT, 4);
+		write(4, TEXTS);
+		this.found = node(4).configuration();
+	}
+
+	/** Node 3 leads, and still has an answer of the crashed voter. */
+	@Test
+	void aLogKeepsItsMajorityIfAVoterCrashesJustBeforeAnotherOneStops() {
+		voteWithSlowNode();
+		await().until(() -> leadsOrTries(WISHES));
+		askSlowNode(2);
+
+		kill(SLOW);
+		leave(1);
+
+		awaitVoters(3, WISHES, 3);
+		// The next change of the voters must not count on that answer either.
+		askSlowNode(3);
+		write(3, WISHES);
+	}
+
+	@Test
+	void theLastVoterOfALogWaitsWhileItIsCutOff() {
+		rollBackToOneNode();
+		joinWithoutACopy(WISHES.name()::equals, 3, 4, 5);
+		CompletableFuture<Void> handOver = node(3).handOverVote(LONG);
+
+		this.cluster.network().isolate(new NodeId(3));
+		assertWaits(handOver, 5);
+		this.cluster.network().healAll();
+		this.lost = (log) -> false;
+		leave(3);
+
+		assertKept(SLOW);
+	}
+
+	@Test
+	void votersThatStopTogetherWaitForASuccessorThatIsCutOff() {
+		start(WITH, 1, 2, 3, SLOW);
+		write(SLOW, WISHES);
+		awaitSlowNodeAt(1, 2, 3);
+		askSlowNode(2);
+		this.cluster.network().isolate(new NodeId(SLOW));
+
+		List<CompletableFuture<Void>> handOvers = LongStream.of(1, 2, 3)
+			.mapToObj((pid) -> node(pid).handOverVote(LONG))
+			.toList();
+		assertWaits(handOvers.get(2), 3);
+		this.cluster.network().healAll();
+		handOvers.forEach(TestCluster::resultOf);
+		kill(1, 2, 3);
+
+		assertKept(SLOW);
 	}
 
 	@Test

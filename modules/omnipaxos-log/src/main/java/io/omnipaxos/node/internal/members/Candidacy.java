@@ -135,11 +135,16 @@ final class Candidacy {
 		Map<NodeId, Answer> heard = this.context.survey().heard();
 		long staying = present.nodes()
 			.stream()
-			.filter((voter) -> !voter.equals(this.self) && this.context.isConnected(voter))
+			.filter((voter) -> !voter.equals(this.self) && !isGone(voter))
 			.map(heard::get)
 			.filter((answer) -> answer == null || !answer.stops())
 			.count();
 		return this.timeout.dividedBy(4).multipliedBy((staying >= present.prepareQuorum()) ? 3 : 1);
+	}
+
+	/** A voter that has only been out of reach for a moment may still reconnect. */
+	private boolean isGone(NodeId voter) {
+		return !this.context.isConnected(voter) && this.missed.contains(voter, RECONNECTION);
 	}
 
 	/**
@@ -188,12 +193,16 @@ final class Candidacy {
 		}
 	}
 
-	/** If all others stop as well, none of them can replace this node. */
+	/**
+	 * If all others stop as well, none of them can replace this node. Logs in memory
+	 * first wait for a successor that has not joined yet, or is out of reach.
+	 */
 	private boolean isLast(ClusterConfig present, Map<NodeId, Answer> answers) {
-		return !(this.expectsSuccessor && !hasDisk(this.self)) && this.context.others().stream().allMatch((node) -> {
+		boolean waits = !hasDisk(this.self) && (this.expectsSuccessor || !offered().isEmpty());
+		return !waits && this.context.others().stream().allMatch((node) -> {
 			Answer answer = answers.get(node);
-			return (answer != null && answer.stops()) || (!this.context.isConnected(node)
-					&& (!present.nodes().contains(node) || this.missed.contains(node, RECONNECTION)));
+			return (answer != null && answer.stops())
+					|| (present.nodes().contains(node) ? isGone(node) : !this.context.isConnected(node));
 		});
 	}
 

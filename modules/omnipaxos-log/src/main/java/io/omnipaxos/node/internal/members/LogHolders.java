@@ -112,11 +112,14 @@ final class LogHolders {
 		String log = replica.view().log();
 		List<NodeId> before = replica.view().status().configuration().nodes();
 		Set<NodeId> disks = this.context.withDisks(members);
+		// The last answer of a node outlasts its crash by some seconds.
+		Predicate<NodeId> reached = (node) -> node.equals(replica.view().status().pid())
+				|| this.context.isConnected(node);
 		// Without an entry, it might leave or skip this configuration before it votes.
 		Predicate<NodeId> able = (node) -> disks.contains(node)
-				|| (knows(node, log) && (before.contains(node) || !lacksEntries(node, replica)));
+				|| (knows(node, log) && reached.test(node) && (before.contains(node) || !lacksEntries(node, replica)));
 		List<NodeId> voters = members.stream()
-			.filter(able.or((node) -> before.contains(node) && !this.answers.containsKey(node)))
+			.filter(able.or((node) -> before.contains(node) && !without(log).contains(node)))
 			.toList();
 		List<NodeId> there = voters.stream().filter(able).toList();
 		// Among fewer voters, one that is away may be needed for each decision.

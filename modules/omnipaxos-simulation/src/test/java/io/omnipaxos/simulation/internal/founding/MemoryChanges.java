@@ -24,7 +24,8 @@ record MemoryChanges(Platform platform, Pods pods, Clients clients) {
 				new Change("pause in an update", this::pauseInUpdate), new Change("drain", this::drain),
 				new Change("lost machine", this::loseMachine), new Change("other stage", this::shareAddress),
 				new Change("last holder away", this::loseLastHolder),
-				new Change("last holder stops", this::stopLastHolder));
+				new Change("last holder stops", this::stopLastHolder),
+				new Change("cut before a successor", this::cutBeforeSuccessor));
 	}
 
 	private void scale(int size) {
@@ -127,6 +128,23 @@ record MemoryChanges(Platform platform, Pods pods, Clients clients) {
 		Pod successor = this.pods.start(this.pods.template(null).startingIn(Duration.ZERO, Duration.ofSeconds(40)));
 		this.platform.await(successor + " has joined", successor::hasLogs);
 		this.pods.stop(holder);
+		this.pods.awaitReady(successor);
+		replace(others);
+	}
+
+	/**
+	 * The last holder has waited for over a quarter of its timeout when it is cut off.
+	 */
+	private void cutBeforeSuccessor() {
+		Pod holder = dropLogsFromAllButOne();
+		List<Pod> others = this.pods.running().stream().filter((pod) -> !pod.equals(holder)).toList();
+		Template slow = this.pods.template(null).startingIn(Pods.DISCOVERY.plusSeconds(9), Duration.ZERO);
+		Pod successor = this.pods.start(slow, this.platform.unusedAddress());
+		Platform.pass(Pods.DISCOVERY);
+		this.pods.beginToStop(holder);
+		Platform.pass(Duration.ofSeconds(6));
+		this.pods.cut(List.of(holder), () -> Platform.pass(this.platform.upTo(1)));
+		this.pods.awaitEnd(List.of(holder));
 		this.pods.awaitReady(successor);
 		replace(others);
 	}

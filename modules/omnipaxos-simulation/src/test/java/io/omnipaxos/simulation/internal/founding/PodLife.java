@@ -42,14 +42,22 @@ final class PodLife {
 
 	/** Returns what went wrong, or {@code null}. */
 	@Nullable String live() {
-		return this.platform.run(this::run, () -> this.pods.running().stream().map(Pod::describe).toList());
+		return live(ONLY, CHANGES);
+	}
+
+	/**
+	 * Does the same with a number of changes of some kinds, or of all if none is named.
+	 */
+	@Nullable String live(List<String> kinds, int count) {
+		return this.platform.run(() -> run(kinds, count),
+				() -> this.pods.running().stream().map(Pod::describe).toList());
 	}
 
 	List<String> chronicle() {
 		return this.platform.chronicle();
 	}
 
-	private void run() {
+	private void run(List<String> kinds, int count) {
 		DiskChanges disks = new DiskChanges(this.platform, this.pods);
 		boolean moves = this.onDisks && this.platform.random().nextInt(3) == 0;
 		this.platform.happens("release %s, %s secret%s".formatted(this.pods.release(),
@@ -64,8 +72,8 @@ final class PodLife {
 		}
 		List<Change> changes = this.onDisks ? disks.all()
 				: new MemoryChanges(this.platform, this.pods, this.clients).all();
-		List<Change> chosen = changes.stream().filter((one) -> ONLY.contains(one.name())).toList();
-		for (int change = 0; change < CHANGES; change++) {
+		List<Change> chosen = changes.stream().filter((one) -> kinds.contains(one.name())).toList();
+		for (int change = 0; change < count; change++) {
 			make(this.platform.anyOf(chosen.isEmpty() ? changes : chosen));
 		}
 	}
@@ -91,7 +99,7 @@ final class PodLife {
 	private void make(Change change) {
 		this.platform.happens("--- " + change.name());
 		// A pod that stops waits only for a successor that discovery has named.
-		boolean fails = this.platform.random().nextInt(4) == 0 && !change.name().equals("slow successor");
+		boolean fails = this.platform.random().nextInt(4) == 0 && !change.name().endsWith("successor");
 		if (fails) {
 			this.pods.setUnknown(true);
 			this.platform.people().at(Duration.ofSeconds(20), () -> this.pods.setUnknown(false));

@@ -1,6 +1,8 @@
 package io.omnipaxos.simulation.internal.founding;
 
 import io.omnipaxos.simulation.Seeds;
+import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -21,6 +23,15 @@ class PodLivesTests {
 	@Test
 	void nothingIsLostOnDisks() {
 		live(true);
+	}
+
+	@Test
+	void aShortCutDoesNotEndTheWaitForASuccessor() {
+		Seeds.live(1, (seed) -> {
+			PodLife life = new PodLife(seed, false);
+			String problem = life.live(List.of("cut before a successor"), 1);
+			assertThat(problem).as("seed %d:\n%s", seed, String.join("\n", life.chronicle())).isNull();
+		});
 	}
 
 	@Test
