@@ -67,6 +67,11 @@ public final class OmniPaxosAutoConfiguration {
 		return new SettingsCheck(environment);
 	}
 
+	@Bean
+	static FormerCommits omniPaxosFormerCommits() {
+		return new FormerCommits();
+	}
+
 	/** Also if the auto-configuration of another mode is excluded, or backs off. */
 	@Bean
 	@ConditionalOnMissingBean

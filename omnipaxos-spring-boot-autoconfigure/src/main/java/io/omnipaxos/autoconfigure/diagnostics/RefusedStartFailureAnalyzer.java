@@ -37,7 +37,8 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 
 	private static final String USE_THEM = """
 			To use these logs, %s.
-			To move them to another storage, see 'Another storage for a node' in docs/maintenance.md.
+			To move them to another storage, see 'Another storage for a node' in docs/maintenance.md. For another \
+			mode, see docs/moving.md.
 			To start without them, set 'omnipaxos.storage.given-up' to '%s'.""";
 
 	private static final String NO_TRANSPORT = """

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.jdbc.CommitFindingH2Driver;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +18,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +55,21 @@ class H2RecoveryPostProcessorTests {
 		this.contextRunner.withBean(HikariDataSource.class, () -> new HikariDataSource(config))
 			.run((context) -> assertThat(context).hasSingleBean(StorageFactory.class));
 		assertThat(output).contains(ADVICE);
+	}
+
+	/** It may have logs from a start with other settings. */
+	@Test
+	void anotherDatabaseIsSearchedBeforeAMigrationConnectsAndKeepsItsDriver(CapturedOutput output) {
+		this.contextRunner.withPropertyValues("spring.datasource.url=" + url(), "omnipaxos.storage.type=memory")
+			.run((context) -> {
+				HikariDataSource pool = context.getBean(HikariDataSource.class);
+				new JdbcTemplate(pool).execute("create table orders(id int)");
+				try (JdbcSharedStorage logs = new JdbcSharedStorage(pool, "shop")) {
+					logs.createTables();
+				}
+				assertThat(pool.getDriverClassName()).isEqualTo("org.h2.Driver");
+			});
+		assertThat(output).doesNotContain(ADVICE);
 	}
 
 	private String url() {

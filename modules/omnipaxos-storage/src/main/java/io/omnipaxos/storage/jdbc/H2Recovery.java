@@ -87,6 +87,18 @@ public final class H2Recovery {
 	}
 
 	/**
+	 * Searches like {@link #findLastCommits(DataSource)}, but leaves a pool its driver,
+	 * so that commits don't become slower. For a database that may have had logs before.
+	 * @param dataSource data source of the database
+	 */
+	public static void findLastCommitsOnly(DataSource dataSource) {
+		String url = urlOf(dataSource);
+		if (url != null && fileOf(url) != null) {
+			findLastCommits(url, false);
+		}
+	}
+
+	/**
 	 * Searches unless this process has done so before, as the database may be open since
 	 * then.
 	 */
