@@ -2,6 +2,8 @@ package io.omnipaxos.autoconfigure.jdbc;
 
 import java.nio.file.Path;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
@@ -19,6 +21,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,6 +47,18 @@ class H2RecoveryPostProcessorTests {
 				.getBean(HikariDataSource.class)
 				.extracting(HikariConfig::getDriverClassName)
 				.isEqualTo(CommitFindingH2Driver.class.getName()));
+		assertThat(output).doesNotContain(ADVICE);
+	}
+
+	@Test
+	void aPoolBehindWrappersOfSpringIsTreatedLikeAnyOther(CapturedOutput output) {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(url());
+			this.contextRunner
+				.withBean(DataSource.class, () -> new LazyConnectionDataSourceProxy(new DelegatingDataSource(pool)))
+				.run((context) -> assertThat(context).hasSingleBean(StorageFactory.class));
+			assertThat(pool.getDriverClassName()).isEqualTo(CommitFindingH2Driver.class.getName());
+		}
 		assertThat(output).doesNotContain(ADVICE);
 	}
 

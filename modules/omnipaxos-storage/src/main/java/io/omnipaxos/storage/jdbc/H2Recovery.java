@@ -68,7 +68,7 @@ public final class H2Recovery {
 	 * A connection pool with H2's driver gets a {@link CommitFindingH2Driver} instead,
 	 * which repeats the search whenever H2 opens the file.
 	 * @param dataSource data source of the database, which has to provide its URL like
-	 * the common pools
+	 * the common pools, or its target like Spring's wrappers
 	 */
 	public static void findLastCommits(DataSource dataSource) {
 		String url = urlOf(dataSource);
@@ -203,10 +203,11 @@ public final class H2Recovery {
 		return (directory != null) ? Path.of(directory).resolve(name) : name;
 	}
 
-	private static void replaceDriver(DataSource pool, String url) {
+	private static void replaceDriver(DataSource dataSource, String url) {
 		if (fileOf(url) == null) {
 			return;
 		}
+		DataSource pool = unwrapped(dataSource);
 		try {
 			Class<?> type = pool.getClass();
 			Object driver = type.getMethod("getDriverClassName").invoke(pool);
@@ -222,10 +223,11 @@ public final class H2Recovery {
 	}
 
 	private static @Nullable String urlOf(DataSource dataSource) {
-		for (Method method : dataSource.getClass().getMethods()) {
+		DataSource pool = unwrapped(dataSource);
+		for (Method method : pool.getClass().getMethods()) {
 			if (URL_GETTERS.contains(method.getName()) && method.getParameterCount() == 0) {
 				try {
-					return (String) method.invoke(dataSource);
+					return (String) method.invoke(pool);
 				}
 				catch (ReflectiveOperationException | ClassCastException ex) {
 					logger.debug("{} does not provide its URL", dataSource, ex);
@@ -233,6 +235,17 @@ public final class H2Recovery {
 			}
 		}
 		return null;
+	}
+
+	/** JDBC's {@code unwrap} would need the type of the pool. */
+	private static DataSource unwrapped(DataSource dataSource) {
+		try {
+			Object target = dataSource.getClass().getMethod("getTargetDataSource").invoke(dataSource);
+			return (target instanceof DataSource wrapped) ? unwrapped(wrapped) : dataSource;
+		}
+		catch (ReflectiveOperationException ex) {
+			return dataSource;
+		}
 	}
 
 }
