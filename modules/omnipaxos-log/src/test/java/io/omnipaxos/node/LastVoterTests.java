@@ -265,6 +265,24 @@ class LastVoterTests extends DroppedLogFixture {
 		write(3, WISHES);
 	}
 
+	/** The connections to a machine that has failed stay open for some seconds. */
+	@Test
+	void noMajorityDependsOnAVoterThatFellSilentJustBeforeAnotherOneStops() {
+		start(WITH, 1, 2, 3, SLOW);
+		write(SLOW, WISHES);
+		leave(2);
+		awaitVoters(3, WISHES, 1, 3, SLOW);
+		await().until(() -> leadsOrTries(TEXTS));
+		askSlowNode(2);
+
+		this.lost = (log) -> true;
+		leave(1);
+		kill(SLOW);
+
+		assertKept(3);
+		write(3, TEXTS);
+	}
+
 	@Test
 	void theLastVoterOfALogWaitsWhileItIsCutOff() {
 		rollBackToOneNode();

@@ -72,6 +72,9 @@ final class Autopilot {
 	/** Whether the answers are from the time since which this node leads a log. */
 	private boolean asked;
 
+	/** The nodes that were stopping at the last choice. */
+	private Set<NodeId> stopping = Set.of();
+
 	private long unblockedNanos = System.nanoTime();
 
 	/**
@@ -128,7 +131,10 @@ final class Autopilot {
 		else if (leads && !isChanging() && !this.context.awaitsAnswers(this.context.others())) {
 			this.choosing = true;
 			try {
-				choose(present, new LogHolders(this.context));
+				LogHolders holders = new LogHolders(this.context);
+				if (!asksAgain(present, holders)) {
+					choose(present, holders);
+				}
 			}
 			finally {
 				this.choosing = false;
@@ -177,6 +183,21 @@ final class Autopilot {
 				&& (log.stopSign() == null || !log.role().leads() || !log.connectivity().leader())) {
 			this.proposed = null;
 		}
+	}
+
+	/**
+	 * Once a voter stops, the majority may depend on each other node. The last answer and
+	 * the connection of a node outlast the failure of its machine by some seconds, so
+	 * only answers since the stop count.
+	 */
+	private boolean asksAgain(ClusterConfig present, LogHolders holders) {
+		Set<NodeId> before = this.stopping;
+		this.stopping = holders.stopping();
+		boolean news = present.nodes().stream().anyMatch((one) -> this.stopping.contains(one) && !before.contains(one));
+		if (news) {
+			this.context.survey().forgetAllBut(this.stopping);
+		}
+		return news;
 	}
 
 	private void choose(ClusterConfig present, LogHolders holders) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -243,6 +244,15 @@ final class LogHolders {
 					LogReport report = voter.report().logs().get(log);
 					return voter.stops() && report != null && report.configurationId() <= own.configurationId();
 				});
+	}
+
+	/** Returns the nodes that have answered that they stop. */
+	Set<NodeId> stopping() {
+		return this.answers.entrySet()
+			.stream()
+			.filter((one) -> one.getValue().stops())
+			.map(Map.Entry::getKey)
+			.collect(Collectors.toSet());
 	}
 
 	/** Returns the nodes that have answered, and lack a log. */

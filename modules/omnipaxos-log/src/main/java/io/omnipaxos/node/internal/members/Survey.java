@@ -237,6 +237,11 @@ final class Survey {
 		this.asked.clear();
 	}
 
+	/** Does the same, except for some nodes. */
+	void forgetAllBut(Set<NodeId> nodes) {
+		this.asked.keySet().retainAll(nodes);
+	}
+
 	/** Removes the answers of all nodes but these. */
 	void retain(Set<NodeId> nodes) {
 		this.asked.keySet().retainAll(nodes);
