@@ -147,10 +147,12 @@ class Move {
 			.filter((found) -> found.stage() == Stage.ARRIVING && found.removedFrom(there).equals(original));
 		boolean begun = mark.isPresent() && (mark.get().id().equals(arriving.id()) || isEmpty(target));
 		if (!begun) {
-			throw new StorageException(
-					"%s is not empty: it was written by cluster %s, node %s. Use an empty place. %s was not changed"
-						.formatted(this.to, there.cluster(), there.node(), this.from),
-					null);
+			// A start that is refused next to the original has written its identity.
+			String remedy = isEmpty(target)
+					? "It has no logs, so %s. Then repeat the command".formatted(this.to.cleaning())
+					: "Use an empty place";
+			throw new StorageException("%s is not empty: it was written by cluster %s, node %s. %s. %s was not changed"
+				.formatted(this.to, there.cluster(), there.node(), remedy, this.from), null);
 		}
 	}
 

@@ -97,6 +97,20 @@ class StorageToolTests {
 	}
 
 	@Test
+	void saysThatTheTargetOfAMoveCanBeDeletedOnlyIfItHasNoLogs() {
+		String from = "file:" + TypedTool.twoLogs(this.directory);
+		String to = this.directory.resolve("to").toString();
+		// As after a start that was refused, because the logs had not been moved yet.
+		Storages.FILE.open(to).close();
+
+		this.tool.refuses("It has no logs, so the directory %s can be deleted".formatted(to), "move", from,
+				"file:" + to);
+
+		this.tool.refuses("is not empty", "move", "file:" + to, from);
+		assertThat(this.tool.output()).doesNotContain("deleted");
+	}
+
+	@Test
 	void refusesWhatMakesNoSenseAndLeavesEverythingAsItWas() {
 		String from = TypedTool.twoLogs(this.directory);
 		String to = this.directory.resolve("to").toString();
