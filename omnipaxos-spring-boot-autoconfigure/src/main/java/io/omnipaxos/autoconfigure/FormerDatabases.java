@@ -89,8 +89,8 @@ final class FormerDatabases {
 			found.add(new FormerStorage("the shared tables of %s, under the name '%s'".formatted(name, cluster),
 					"set 'omnipaxos.cluster.discovery' to 'database', without a node ID or a storage type. With"
 							+ " several data sources, " + selection,
-					cluster.equals(this.cluster) ? Kind.SHARED_TABLES : Kind.OTHER_NAME,
-					() -> Optional.of(new NodeIdentity(cluster, new NodeId(1), "database-" + cluster))));
+					cluster.equals(this.cluster) ? Kind.SHARED_TABLES : Kind.OTHER_NAME, () -> Optional
+						.of(new NodeIdentity(cluster, new NodeId(1), JdbcSharedStorage.storageIdOf(cluster)))));
 		}
 		return found;
 	}

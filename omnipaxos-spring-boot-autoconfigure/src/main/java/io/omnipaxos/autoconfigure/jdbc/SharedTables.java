@@ -102,7 +102,7 @@ final class SharedTables {
 	 */
 	private void claim(JdbcSharedStorage storage, boolean hasLogs, List<String> givenUp) {
 		for (String name : storage.unclaimedClusters()) {
-			String id = "database-" + name;
+			String id = JdbcSharedStorage.storageIdOf(name);
 			if (name.equals(this.cluster)) {
 				storage.claim();
 			}

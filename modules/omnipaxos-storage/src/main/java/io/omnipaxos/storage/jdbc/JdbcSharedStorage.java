@@ -150,6 +150,11 @@ public final class JdbcSharedStorage implements SharedStorage {
 		}
 	}
 
+	/** Returns the ID with which users give up the logs of a cluster. */
+	public static String storageIdOf(String cluster) {
+		return "database-" + cluster;
+	}
+
 	/** Returns the names of all clusters that have logs in these tables. */
 	public List<String> clusters() {
 		return this.connection.read("The logs can't be read",
