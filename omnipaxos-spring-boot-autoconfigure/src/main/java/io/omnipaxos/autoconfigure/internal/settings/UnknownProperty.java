@@ -21,6 +21,8 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+
 /**
  * A key that is no property of this library, although it is below {@code omnipaxos}, or
  * only differs from a property by a typing error in that prefix, or by its indentation.
@@ -40,8 +42,6 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 			ConfigurationPropertyName.of("spring." + PREFIX));
 
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
-
-	private static final String DISCOVERY = PREFIX + ".cluster.discovery";
 
 	private static final Pattern MODE = Pattern.compile("database|dns:.+");
 
@@ -87,7 +87,7 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 	private static Optional<UnknownProperty> nearest(Setting setting, KnownProperties known) {
 		if (setting.namesMode()) {
-			return Optional.of(new UnknownProperty(setting.key(), DISCOVERY, setting.hasPrefix()));
+			return Optional.of(new UnknownProperty(setting.key(), ClusterMode.DISCOVERY, setting.hasPrefix()));
 		}
 		List<String> typed = elementsOf(setting.name());
 		// OMNIPAXOS_UI_CONFIG_FILE may also stand for 'omnipaxos-ui.config-file'.
@@ -210,7 +210,8 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 
 		/** Its value shows what {@code omnipaxos.cluster.mode} was meant as. */
 		boolean namesMode() {
-			return (hasPrefix() || DISCOVERY.equals(PREFIX + "." + this.key)) && MODE.matcher(value()).matches();
+			return (hasPrefix() || ClusterMode.DISCOVERY.equals(PREFIX + "." + this.key))
+					&& MODE.matcher(value()).matches();
 		}
 
 		boolean resemblesPrefix() {
