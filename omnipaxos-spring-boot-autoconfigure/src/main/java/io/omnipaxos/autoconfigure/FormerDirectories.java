@@ -68,9 +68,13 @@ final class FormerDirectories {
 		// A test has nothing to do with the developer's logs.
 		if (Surroundings.of(this.environment) != Surroundings.TEST) {
 			Path own = new MachineDirectory(this.application.directory()).log();
+			Path inUse = Optional.ofNullable(this.selected)
+				.flatMap(this::path)
+				.map(FormerDirectories::absolute)
+				.orElse(null);
 			for (Path log : Stream.concat(Stream.of(own), usualDirectories()).distinct().toList()) {
 				boolean files = mayHaveLogs(log, Storage.Type.FILE);
-				if (!isSelected(log) && (files || mayHaveLogs(log, Storage.Type.ROCKSDB))) {
+				if (!absolute(log).equals(inUse) && (files || mayHaveLogs(log, Storage.Type.ROCKSDB))) {
 					Kind kind = (files && log.equals(own)) ? Kind.SHARED_DIRECTORY : Kind.OTHER_NAME;
 					found.add(former(log, Storage.Type.FILE, kind, MOVE_TO_A_DISK));
 				}
@@ -93,9 +97,8 @@ final class FormerDirectories {
 					.map(directory::resolve));
 	}
 
-	private boolean isSelected(Path log) {
-		return this.selected != null && path(this.selected).map((path) -> path.toAbsolutePath().normalize())
-			.equals(Optional.of(log.toAbsolutePath().normalize()));
+	private static Path absolute(Path path) {
+		return path.toAbsolutePath().normalize();
 	}
 
 	private Optional<Path> path(Storage.Type type) {
