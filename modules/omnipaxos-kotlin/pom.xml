@@ -127,7 +127,7 @@
 								</goals>
 								<configuration>
 									<classifier>javadoc</classifier>
-									<classesDirectory>${project.basedir}/../../docs</classesDirectory>
+									<classesDirectory>${project.basedir}/../../docs/guides</classesDirectory>
 									<includes>
 										<include>kotlin.md</include>
 									</includes>

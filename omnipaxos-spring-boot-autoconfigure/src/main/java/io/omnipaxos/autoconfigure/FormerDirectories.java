@@ -42,7 +42,7 @@ final class FormerDirectories {
 	private static final Pattern OF_ROCKSDB = Pattern.compile("\\d+\\.(log|sst)");
 
 	/** Emptying the directory in the settings could delete the logs below it. */
-	private static final String MOVE_TO_A_DISK = "move them to a new directory, as docs/moving.md describes, and set"
+	private static final String MOVE_TO_A_DISK = "move them to a new directory, as docs/advanced/moving.md describes, and set"
 			+ " the path of the storage to that. This start has used the present one";
 
 	private final Environment environment;

@@ -93,7 +93,7 @@ final class FormerStorages {
 		if (!others.isEmpty()) {
 			logger.warn("This node starts with an empty storage, and does not use the logs in {}. If it should, stop it"
 					+ " before it takes writes. Then restore the previous name and settings, or move the logs, as"
-					+ " docs/moving.md describes", String.join(", nor in ", others));
+					+ " docs/advanced/moving.md describes", String.join(", nor in ", others));
 		}
 	}
 
@@ -165,7 +165,7 @@ final class FormerStorages {
 					? ". Don't do so on a developer's machine if they are those of a deployment" : "");
 		}
 		if (mode() == ClusterMode.DATABASE) {
-			return "move them to the database, as docs/moving.md describes. They belong to node %s of the cluster '%s'"
+			return "move them to the database, as docs/advanced/moving.md describes. They belong to node %s of the cluster '%s'"
 				.formatted(owner.node().value(), owner.cluster());
 		}
 		if (mode() == ClusterMode.STATIC || (mode() == ClusterMode.NETWORK && former.kind() != Kind.NODE_TABLES)) {

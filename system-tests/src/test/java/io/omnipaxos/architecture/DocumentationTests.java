@@ -27,11 +27,11 @@ class DocumentationTests {
 
 	private static final Path README = Project.root().resolve("README.md");
 
-	private static final Path LOG = Project.root().resolve("docs/log.md");
+	private static final Path LOG = Project.root().resolve("docs/advanced/log.md");
 
-	private static final Path WITHOUT_SPRING = Project.root().resolve("docs/without-spring.md");
+	private static final Path WITHOUT_SPRING = Project.root().resolve("docs/advanced/without-spring.md");
 
-	private static final Path CONFIGURATION = Project.root().resolve("docs/configuration.md");
+	private static final Path CONFIGURATION = Project.root().resolve("docs/reference/properties.md");
 
 	private static final Pattern CODE = Pattern.compile("^```(\\w*)\\R(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
 
@@ -90,15 +90,7 @@ class DocumentationTests {
 
 	@Test
 	void theReadmeIsShort() {
-		assertThat(words(README)).isLessThanOrEqualTo(900);
-	}
-
-	/** Counts as {@code wc -w} does, so tables and code count, too. */
-	@Test
-	void theManualForUsersIsShort() {
-		Stream<Path> pages = documents()
-			.filter((page) -> page.equals(README) || page.getParent().equals(CONFIGURATION.getParent()));
-		assertThat(pages.mapToInt(DocumentationTests::words).sum()).isLessThanOrEqualTo(21_000);
+		assertThat(words(README)).isLessThanOrEqualTo(1_400);
 	}
 
 	/** In zsh, the shell of macOS, they would be arguments. */

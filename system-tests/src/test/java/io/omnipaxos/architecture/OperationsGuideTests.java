@@ -32,7 +32,9 @@ class OperationsGuideTests {
 
 	private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
 
-	private final String guide = Stream.of("operations", "members", "maintenance", "troubleshooting", "upgrading")
+	private final String guide = Stream
+		.of("operate/actuator", "advanced/members", "advanced/maintenance", "operate/troubleshooting",
+				"operate/upgrading")
 		.map((page) -> read(Project.root().resolve("docs/%s.md".formatted(page))))
 		.collect(Collectors.joining());
 

@@ -162,7 +162,7 @@ class NginxTests {
 	}
 
 	private static String documented() throws IOException {
-		Matcher settings = DOCUMENTED.matcher(Files.readString(Path.of("../../docs/peer-streams.md")));
+		Matcher settings = DOCUMENTED.matcher(Files.readString(Path.of("../../docs/advanced/peer-streams.md")));
 		assertThat(settings.find()).isTrue();
 		return settings.group(1)
 			.lines()

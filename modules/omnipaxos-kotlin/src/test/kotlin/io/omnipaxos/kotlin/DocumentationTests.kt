@@ -18,7 +18,7 @@ class DocumentationTests {
 	fun `the manual quotes compiled code`() {
 		val sources = Path.of("src/test/kotlin/io/omnipaxos/kotlin").listDirectoryEntries("*.kt").map { plain(it.readText()) }
 		val quoted = Regex("```kotlin\\n(.*?)```", RegexOption.DOT_MATCHES_ALL)
-			.findAll(Path.of("../../docs/kotlin.md").readText()).map { plain(it.groupValues[1]) }.toList()
+			.findAll(Path.of("../../docs/guides/kotlin.md").readText()).map { plain(it.groupValues[1]) }.toList()
 
 		assertThat(quoted).hasSize(3).allSatisfy { code -> assertThat(sources).anyMatch { code in it } }
 	}

@@ -49,7 +49,7 @@ import org.springframework.web.context.WebApplicationContext;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link SessionRepository} in a
  * servlet application. A request sees every login, change and logout that was answered
- * before, on any instance, with the exceptions in {@code docs/sessions.md}.
+ * before, on any instance, with the exceptions in {@code docs/guides/sessions.md}.
  *
  * @since 0.1.0
  */
@@ -83,7 +83,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 						+ " and run code here. Set 'omnipaxos.transport.secret' on all nodes");
 			}
 			logger.info("All instances share the HTTP sessions. Of concurrent changes to one attribute, only one is"
-					+ " kept, and AsyncContext.complete() saves none. See docs/sessions.md");
+					+ " kept, and AsyncContext.complete() saves none. See docs/guides/sessions.md");
 			AllowedClasses allowed = new AllowedClasses(settings.allowedPackages(),
 					AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
 			AttributeCodec codec = (conversions != null) ? new AttributeCodec(conversions)

@@ -24,7 +24,7 @@ final class RefusalFilter extends HttpFilter {
 
 	private static final JsonMapper JSON = JsonMapper.shared();
 
-	private static final String SEE = ". See 'Spring Security' in docs/security.md";
+	private static final String SEE = ". See 'Spring Security' in docs/deploy/security.md";
 
 	@Override
 	protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)

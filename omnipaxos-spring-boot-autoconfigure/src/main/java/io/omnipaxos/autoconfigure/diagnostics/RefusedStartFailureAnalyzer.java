@@ -26,7 +26,7 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			'omnipaxos.cluster.configuration-id', or their values in the file of 'omnipaxos.config-file', to those \
 			of the log.
 			To add or replace nodes, start the new ones with the same settings, and add them with a request: see \
-			'Replacing a node' in docs/members.md.
+			'Replacing a node' in docs/advanced/members.md.
 			The storage contains %s. Only if no node needs that, as after a trial, start with an empty storage \
 			instead.""";
 
@@ -37,8 +37,8 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 
 	private static final String USE_THEM = """
 			To use these logs, %s.
-			To move them to another storage, see 'Another storage for a node' in docs/maintenance.md. For another \
-			mode, see docs/moving.md.
+			To move them to another storage, see 'Another storage for a node' in docs/advanced/maintenance.md. For another \
+			mode, see docs/advanced/moving.md.
 			To start without them, set 'omnipaxos.storage.given-up' to '%s'.""";
 
 	private static final String NO_TRANSPORT = """
@@ -55,11 +55,11 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			Don't rename a log that is already in use.""";
 
 	private static final String CHANGE_THE_TYPE = """
-			Change the type as described, before the log has its first entry. docs/evolution.md explains which types \
+			Change the type as described, before the log has its first entry. docs/state/changing-types.md explains which types \
 			can be stored, and how you can change them later.""";
 
 	private static final String CHANGE_THE_STATE = """
-			Change the class as described. docs/state.md explains what a state may contain, and docs/evolution.md \
+			Change the class as described. docs/state/first-state.md explains what a state may contain, and docs/state/changing-types.md \
 			what commands and their results may contain.""";
 
 	private static final String UPGRADE = """

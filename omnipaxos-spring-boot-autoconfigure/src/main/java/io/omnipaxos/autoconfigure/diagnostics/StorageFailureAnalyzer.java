@@ -33,11 +33,11 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 			class, which Spring caches: set 'omnipaxos.storage.type=memory' or \
 			'spring.datasource.generate-unique-name=true', or close that application with @DirtiesContext.
 			If the disk is full, free some space. If data is damaged or missing, restore what is missing, or treat \
-			the storage as lost: see 'When a storage is lost' in docs/maintenance.md.""";
+			the storage as lost: see 'When a storage is lost' in docs/advanced/maintenance.md.""";
 
 	private static final String START_ELSEWHERE = """
 			Start the application in a directory to which it may write: it keeps its log in 'data/omnipaxos' there. \
-			To keep it elsewhere, choose another cluster mode: see docs/cluster.md.""";
+			To keep it elsewhere, choose another cluster mode: see docs/deploy/modes.md.""";
 
 	private static final String ENLARGE_POOL = """
 			Each log keeps a connection while the application runs, and all logs together one more. The pool needs \

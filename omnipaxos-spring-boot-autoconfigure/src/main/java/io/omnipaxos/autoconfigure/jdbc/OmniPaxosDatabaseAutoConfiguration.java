@@ -106,7 +106,7 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		if (type != null && type != OmniPaxosProperties.Storage.Type.JDBC) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.storage.type", type,
 					"must not be set if 'omnipaxos.cluster.discovery' is 'database', which keeps the logs in the"
-							+ " database. Remove one of them. To take existing logs along, see docs/moving.md");
+							+ " database. Remove one of them. To take existing logs along, see docs/advanced/moving.md");
 		}
 		if (!properties.cluster().nodes().isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,

@@ -77,7 +77,7 @@ class ConsoleAccessTests {
 			assertThat(post(port, "anna")).as("without a token")
 				.returns(403, HttpResponse::statusCode)
 				.extracting(HttpResponse::body, InstanceOfAssertFactories.STRING)
-				.contains("Spring Security requires a CSRF token for this", "docs/security.md");
+				.contains("Spring Security requires a CSRF token for this", "docs/deploy/security.md");
 			assertThat(get(port, ENDPOINT, null)).returns(401, HttpResponse::statusCode)
 				.extracting(HttpResponse::body, InstanceOfAssertFactories.STRING)
 				.contains("as with 'curl -u NAME'");

@@ -68,13 +68,13 @@ import org.springframework.security.web.SecurityFilterChain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tries each cell of the table in {@code docs/security.md}, with certificates that are
- * created as described there.
+ * Tries each cell of the table in {@code docs/deploy/security.md}, with certificates that
+ * are created as described there.
  */
 @Tag("full")
 class SecurityTableTests {
 
-	private static final Path PAGE = Path.of("../docs/security.md");
+	private static final Path PAGE = Path.of("../docs/deploy/security.md");
 
 	private static final String SECRET = "what every node of this cluster knows";
 

@@ -174,7 +174,7 @@ class FailureAnalyzerTests {
 		assertThat(output).contains("APPLICATION FAILED TO START",
 				"configured for configuration 1 of {1, 2, 3}, but its log belongs to configuration 1 of {1}",
 				"decided entries could be lost", "'omnipaxos.cluster.nodes', 'omnipaxos.cluster.flexible-quorum'",
-				"'omnipaxos.cluster.configuration-id'", "docs/members.md", "with 1 entry.");
+				"'omnipaxos.cluster.configuration-id'", "docs/advanced/members.md", "with 1 entry.");
 		appendOne(alone);
 	}
 
@@ -196,7 +196,7 @@ class FailureAnalyzerTests {
 		assertFails("spring.main.sources", LoggingState.class.getName());
 		assertThat(output).contains("APPLICATION FAILED TO START", "The replicated state " + Seats.class.getName(),
 				"Seats.log: Logger may be implemented by any class", "make the field static or transient",
-				"docs/state.md explains what a state may contain");
+				"docs/state/first-state.md explains what a state may contain");
 	}
 
 	@Test

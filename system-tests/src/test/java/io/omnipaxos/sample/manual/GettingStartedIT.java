@@ -61,7 +61,7 @@ class GettingStartedIT {
 	void everyCommandDoesWhatThePageSays() throws IOException {
 		assumeThat(IntStream.rangeClosed(8081, 8084)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
 		Path jar = unpackedSample();
-		List<Command> page = Manual.typed(Reader.NEWCOMER, "docs/getting-started.md");
+		List<Command> page = Manual.typed(Reader.NEWCOMER, "docs/start/sample.md");
 		int build = page.indexOf(page.stream().filter((command) -> command.text().contains(".jar")).findFirst().get());
 		try (Terminal behindProxy = terminal(ABSENT_PROXY); Terminal terminal = terminal(NO_PROXY)) {
 			assertThat(page.get(0).text()).isEqualTo("./run-cluster");
@@ -109,7 +109,7 @@ class GettingStartedIT {
 		Path target = Files.createDirectories(this.directory.resolve("sample-kv-app/target"));
 		Path jar = Files.createLink(target.resolve("sample-kv-app.jar"), SAMPLE);
 		Files.createFile(target.resolve("run-cluster.built"));
-		Matcher toml = TOML.matcher(Files.readString(Manual.ROOT.resolve("docs/configuration.md")));
+		Matcher toml = TOML.matcher(Files.readString(Manual.ROOT.resolve("docs/reference/properties.md")));
 		assertThat(toml.find()).isTrue();
 		Files.writeString(this.directory.resolve("sample-kv-app/node2.toml"), toml.group(1));
 		List<String> program = UnpackedSample.program();

@@ -75,7 +75,7 @@ final class Manual {
 	 * command.
 	 */
 	static String withTool(String command) {
-		return find(Reader.OPERATOR, "docs/maintenance.md", "omnipaxos()") + "\n" + command;
+		return find(Reader.OPERATOR, "docs/advanced/maintenance.md", "omnipaxos()") + "\n" + command;
 	}
 
 	/** Returns the commands that no test can type here. */

@@ -35,9 +35,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("programs")
 class MovingIT {
 
-	private static final String MOVING = "docs/moving.md";
+	private static final String MOVING = "docs/advanced/moving.md";
 
-	private static final String BACKUP = "docs/backup.md";
+	private static final String BACKUP = "docs/operate/backup.md";
 
 	private static final String SECRET = "omnipaxos.transport.secret=only-for-this-test-and-long-enough";
 

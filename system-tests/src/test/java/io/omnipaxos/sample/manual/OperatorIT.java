@@ -34,7 +34,7 @@ class OperatorIT {
 
 	@Test
 	void membersChangeAsThePageSays() throws IOException {
-		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/members.md");
+		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/advanced/members.md");
 		String start = commands.get(0).text();
 		for (int pid = 1; pid <= MOST_NODES; pid++) {
 			host(pid).type(start.replace("server.pid=4", "server.pid=" + pid));
@@ -43,15 +43,15 @@ class OperatorIT {
 		for (Command command : commands.subList(1, commands.size())) {
 			assertThat(operator.type(command.text())).as(command.text()).containsPattern("1, ?2, ?4[}\\]]");
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operations.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/actuator.md")) {
 			if (command.text().startsWith("curl ")) {
 				assertThat(operator.type(command.text())).as(command.text()).contains("{");
 			}
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/troubleshooting.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/troubleshooting.md")) {
 			assertThat(operator.type(command.text())).as(command.text()).contains("keyValue");
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/maintenance.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/advanced/maintenance.md")) {
 			if (command.text().startsWith("curl ")) {
 				assertThat(operator.type(command.text())).as(command.text()).contains("\"configurationId\":3");
 			}
@@ -60,7 +60,7 @@ class OperatorIT {
 
 	@Test
 	void nodesStartFasterAsThePageSays() throws IOException {
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operations.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/actuator.md")) {
 			if (command.text().startsWith("java ")) {
 				try (Terminal terminal = host(1)) {
 					terminal.type(command.text());
@@ -75,7 +75,8 @@ class OperatorIT {
 			node.type("java -jar app.jar --omnipaxos.cluster.nodes=1 --spring.datasource.url=jdbc:h2:file:./data/kv");
 			host(0).type("curl -f -X PUT -d 42 http://kv-1:8080/kv/answer");
 		}
-		assertThat(host(0).type(Manual.withTool(Manual.find(Reader.OPERATOR, "docs/maintenance.md", "omnipaxos move"))))
+		assertThat(host(0)
+			.type(Manual.withTool(Manual.find(Reader.OPERATOR, "docs/advanced/maintenance.md", "omnipaxos move"))))
 			.contains("Log keyValue: copying 1 ");
 	}
 

@@ -101,7 +101,7 @@ class OwnApplicationIT {
 		Files.copy(TUTORIAL.resolve("KeyValueStoreTests.java"), test.resolve("KeyValueStoreTests.java"));
 		String build = Files.readString(STARTER.resolve(tool.file));
 		if (tool == BuildTool.MAVEN) {
-			Matcher added = ADDED.matcher(Files.readString(Manual.ROOT.resolve("docs/log.md")));
+			Matcher added = ADDED.matcher(Files.readString(Manual.ROOT.resolve("docs/advanced/log.md")));
 			assertThat(added.find()).isTrue();
 			build = DEPENDENCIES.matcher(build).replaceFirst(Matcher.quoteReplacement(added.group(1)));
 		}

@@ -6,20 +6,20 @@ import java.util.regex.Pattern;
 enum Reader {
 
 	/** Runs the sample: {@link GettingStartedIT}. */
-	NEWCOMER("docs/(getting-started|inside/peer-streams)\\.md", ""),
+	NEWCOMER("docs/(start/sample|inside/peer-streams)\\.md", ""),
 
 	/** Builds an application from the one to copy: {@link OwnApplicationIT}. */
-	LEARNER("docs/tutorial\\.md", ""),
+	LEARNER("docs/start/tutorial\\.md", ""),
 
 	/** Has the project before the first build: {@link FreshCloneIT}. */
-	DEVELOPER("(?!docs/(getting-started|tutorial)\\.md)", "mvn |\\./run-cluster|java .*sample-kv-app/target"),
+	DEVELOPER("(?!docs/start/(sample|tutorial)\\.md)", "mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(maintenance|members|operations|troubleshooting)\\.md",
+	OPERATOR("docs/(advanced/(maintenance|members)|operate/(actuator|troubleshooting))\\.md",
 			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/|omnipaxos"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
-	MOVER("docs/(backup|moving)\\.md", "omnipaxos |curl ");
+	MOVER("docs/(operate/backup|advanced/moving)\\.md", "omnipaxos |curl ");
 
 	private final Pattern pages;
 

@@ -13,14 +13,14 @@ import io.omnipaxos.test.internal.DatabaseServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Follows {@code docs/tutorial.md}. Its containers are replaced by processes.
+ * Follows {@code docs/start/tutorial.md}. Its containers are replaced by processes.
  *
  * @param directory copy of the starter application
  * @param terminal terminal in that directory
  */
 record Tutorial(Path directory, Terminal terminal) {
 
-	private static final String PAGE = "docs/tutorial.md";
+	private static final String PAGE = "docs/start/tutorial.md";
 
 	private static final Pattern SETTING = Pattern.compile("(OMNIPAXOS_\\w+): (\\w+)");
 

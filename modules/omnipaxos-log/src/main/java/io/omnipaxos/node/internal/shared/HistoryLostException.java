@@ -15,7 +15,7 @@ public final class HistoryLostException extends StorageException {
 	HistoryLostException(String log, long index) {
 		super(("The database no longer has log %s as this instance has read it, up to index %s. It has failed over to"
 				+ " a standby that was behind, or its tables were restored or emptied, so confirmed writes may be lost."
-				+ " Restart this instance: it then continues with what the database has. See docs/database.md,"
+				+ " Restart this instance: it then continues with what the database has. See docs/deploy/database.md,"
 				+ " 'When the database loses writes'")
 			.formatted(log, index), null);
 		this.summary = "it had read log %s up to index %s".formatted(log, index);
