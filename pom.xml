@@ -491,6 +491,7 @@
 			</activation>
 			<modules>
 				<module>benchmarks</module>
+				<module>examples/manual</module>
 				<module>system-tests</module>
 			</modules>
 		</profile>

@@ -29,11 +29,10 @@ class DocumentationTests {
 
 	private static final Path LOG = Project.root().resolve("docs/advanced/log.md");
 
-	private static final Path WITHOUT_SPRING = Project.root().resolve("docs/advanced/without-spring.md");
-
 	private static final Path CONFIGURATION = Project.root().resolve("docs/reference/properties.md");
 
-	private static final Pattern CODE = Pattern.compile("^```(\\w*)\\R(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE);
+	private static final Pattern CODE = Pattern.compile("^ *```(\\w*)\\R(.*?)^ *```",
+			Pattern.DOTALL | Pattern.MULTILINE);
 
 	private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.+?)</artifactId>");
 
@@ -64,22 +63,6 @@ class DocumentationTests {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-	}
-
-	/** Code that users copy from the documents compiles and runs. */
-	@Test
-	void whatBeginnersReadQuotesCompiledCode() {
-		List<String> sources = Stream
-			.of(Project.sources("src/main/java"), Project.sources("src/test/java"),
-					Project.javaFilesBelow(Project.root().resolve("examples")))
-			.flatMap(List::stream)
-			.map((file) -> withoutLayout(read(file)))
-			.toList();
-		assertThat(Stream.of(README, LOG, WITHOUT_SPRING).flatMap((page) -> code(page, "java").stream())).isNotEmpty()
-			.allSatisfy(
-					(quoted) -> assertThat(sources.stream().filter((source) -> source.contains(withoutLayout(quoted))))
-						.as(quoted)
-						.isNotEmpty());
 	}
 
 	@Test
@@ -192,7 +175,7 @@ class DocumentationTests {
 			.toList();
 	}
 
-	private static List<String> code(Path page, String language) {
+	static List<String> code(Path page, String language) {
 		return CODE.matcher(read(page))
 			.results()
 			.filter((block) -> block.group(1).equals(language))
@@ -204,11 +187,7 @@ class DocumentationTests {
 		return read(page).strip().split("\\s+").length;
 	}
 
-	private static String withoutLayout(String code) {
-		return code.replaceAll("\\s+", " ").strip();
-	}
-
-	private static String read(Path file) {
+	static String read(Path file) {
 		try {
 			return Files.readString(file);
 		}
