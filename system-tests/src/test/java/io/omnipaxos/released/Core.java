@@ -26,10 +26,8 @@ public interface Core {
 
 	Effects drain();
 
-	/** The previous release does not have this. */
 	boolean onMessageDuringWrite(Envelope envelope);
 
-	/** The previous release does not have this. */
 	Effects drainDuringWrite();
 
 	void written();

@@ -194,17 +194,13 @@ final class MixedCluster {
 		}
 
 		void receive(Envelope envelope) {
-			if (this.old && envelope.message() instanceof FollowerBarrierRequest asked) {
-				// On the wire, it is a request with a field that this node skips.
+			if (this.old && envelope.message() instanceof FollowerBarrierRequest) {
 				MixedCluster.this.seen.accept("request of a follower to an old node");
-				receive(new Envelope(envelope.from(), this.pid, envelope.configurationId(), envelope.log(),
-						asked.request()));
-				return;
 			}
 			if (envelope.message() instanceof Accepted vote && vote.ballot().pid().equals(envelope.from())) {
 				MixedCluster.this.seen.accept(this.old ? "vote to an old node" : "vote to a new node");
 			}
-			if (this.old || this.writing == null || !this.core.onMessageDuringWrite(envelope)) {
+			if (this.writing == null || !this.core.onMessageDuringWrite(envelope)) {
 				give((running) -> running.onMessage(envelope));
 			}
 		}
@@ -219,7 +215,7 @@ final class MixedCluster {
 				this.writing = this.core.drain();
 				handle(this.writing);
 			}
-			else if (!this.old) {
+			else {
 				handle(this.core.drainDuringWrite());
 			}
 			if (this.writing.writes().isEmpty() || MixedCluster.this.random.nextInt(3) == 0) {

@@ -88,15 +88,16 @@ class MixedWorkflowsTests {
 
 		upgraded.runWorkflows(true);
 		call(() -> upgraded.start("trip", "trip"));
-		await(old, "trip", "Complete the upgrade");
+		await(old, "trip", "WAITING approval");
 		call(upgraded::snapshot);
 		finish("c", start(2, false));
+		call(() -> old.answer("trip", "approval", APPROVAL));
+		await(old, "trip", "DONE");
 
 		for (int node : List.of(2, 0, WorkNode.BYSTANDER)) {
 			start(node, true).runWorkflows(true);
 		}
-		await(this.nodes.get(0), "trip", "DONE");
-		assertThat(call(() -> this.nodes.get(0).result("trip"))).isEqualTo("trip/hotel unchanged");
+		assertThat(call(() -> this.nodes.get(0).result("trip"))).isEqualTo("trip/hotel unchanged x");
 		List<String> expected = new ArrayList<>(steps("a", "previous", "today"));
 		expected.addAll(steps("b", "today", "previous"));
 		expected.addAll(steps("c", "today", "previous"));
@@ -140,10 +141,7 @@ class MixedWorkflowsTests {
 		call(() -> caller.cancel(batch + "-undone"));
 		call(() -> caller.retry(batch + "-fails"));
 		for (String id : List.of(batch + "-waits", batch + "-fails")) {
-			// The previous release refuses to repeat an answer after the end.
-			call(() -> caller.status(id)
-				.thenCompose((status) -> status.startsWith("DONE") ? CompletableFuture.completedFuture(true)
-						: caller.answer(id, "approval", APPROVAL)));
+			call(() -> caller.answer(id, "approval", APPROVAL));
 			await(caller, id, "DONE");
 			assertThat(call(() -> caller.result(id))).isEqualTo(id + " 995");
 		}

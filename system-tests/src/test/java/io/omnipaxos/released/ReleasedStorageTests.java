@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
+import io.omnipaxos.test.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,13 +79,25 @@ class ReleasedStorageTests {
 			.contains("workflows with values, messages and children, all as they were");
 	}
 
+	/**
+	 * The data are the tables of the mode {@code database}, the disk of an instance that
+	 * was found by discovery, and a backup.
+	 */
+	@Test
+	void whatTheFifthReleaseStoredInEachModeIsCompletedByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-5-modes.zip", "released/written-5-modes.jar", "fifth.WrittenFive"))
+			.filteredOn((line) -> line.endsWith(": a state, workflows and locks, all as they were"))
+			.extracting((line) -> line.substring(0, line.indexOf(':')))
+			.containsExactly("database", "disk", "backup");
+	}
+
 	private List<String> open(String storages, String jar, String program) throws Exception {
 		unpack(storages);
 		Path output = this.directory.resolve("output");
 
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-cp",
-				resource(jar) + File.pathSeparator + System.getProperty("java.class.path"), program, "open",
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + FreePorts.take(),
+				"-cp", resource(jar) + File.pathSeparator + System.getProperty("java.class.path"), program, "open",
 				this.directory.toString())
 			.directory(this.directory.toFile())
 			.redirectErrorStream(true)

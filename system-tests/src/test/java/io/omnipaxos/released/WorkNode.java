@@ -30,7 +30,7 @@ public interface WorkNode extends Closeable {
 	/** Lets this node run workflows, or stops that. It stays a member. */
 	void runWorkflows(boolean run);
 
-	/** The releases write its number and its set differently. */
+	/** Its number has to keep its class, and its set its order. */
 	record Payment(String id, Object cents, Set<String> tags) {
 	}
 

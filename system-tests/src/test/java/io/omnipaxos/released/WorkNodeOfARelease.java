@@ -48,7 +48,7 @@ public final class WorkNodeOfARelease implements WorkNode {
 
 	/**
 	 * Starts a node, which runs no workflows yet.
-	 * @param today whether it may use what the previous release lacks
+	 * @param today whether it has the next version of the application, with another step
 	 * @param effects is told of each step, and may let it fail
 	 */
 	public WorkNodeOfARelease(int index, List<Integer> ports, Path directory, boolean today, Consumer<String> effects)
@@ -68,7 +68,7 @@ public final class WorkNodeOfARelease implements WorkNode {
 			.build();
 		this.runner = new WorkRunner(this.node, ClusterLocks.on(this.node, LEASE));
 		this.runner.add((index == BYSTANDER) ? new Bystander() : new Orders(today, effects));
-		if (today) {
+		if (index != BYSTANDER) {
 			this.runner.add(new Trips());
 		}
 		this.node.start();
@@ -142,7 +142,7 @@ public final class WorkNodeOfARelease implements WorkNode {
 		this.storage.close();
 	}
 
-	/** Today's release adds options and a step. */
+	/** The next version of the application adds options and a step. */
 	record Orders(boolean today, Consumer<String> effects) {
 
 		@Durable(name = "order")
@@ -179,13 +179,14 @@ public final class WorkNodeOfARelease implements WorkNode {
 
 	}
 
-	/** Needs commands at which the previous release would stop. */
+	/** Has a child, a limit and a message. */
 	static final class Trips {
 
 		@Durable(name = "trip")
 		String plan(String id, Steps steps) {
 			return steps.call("hotel", "hotel", id, String.class) + " "
-					+ steps.next("change", String.class, Duration.ZERO).orElse("unchanged");
+					+ steps.next("change", String.class, Duration.ZERO).orElse("unchanged") + " "
+					+ steps.await("approval", Payment.class).id();
 		}
 
 		@Durable(name = "hotel", atOnce = 1)
