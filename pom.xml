@@ -462,7 +462,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- The tests of the starter with what the last build has compiled, on the oldest Spring Boot that it supports. -->
+			<!-- The tests of the starter with what the last build has compiled, on a late patch of Spring Boot 4.0. -->
 			<id>boot-4.0</id>
 			<properties>
 				<spring-boot.version>4.0.10</spring-boot.version>
@@ -493,6 +493,7 @@
 				<module>benchmarks</module>
 				<module>examples/manual</module>
 				<module>system-tests</module>
+				<module>system-tests/earliest-boot</module>
 			</modules>
 		</profile>
 		<profile>
@@ -725,6 +726,7 @@
 								<excludeArtifact>sample-kv-app</excludeArtifact>
 								<excludeArtifact>benchmarks</excludeArtifact>
 								<excludeArtifact>system-tests</excludeArtifact>
+								<excludeArtifact>earliest-boot</excludeArtifact>
 							</excludeArtifacts>
 						</configuration>
 					</plugin>

@@ -1,7 +1,6 @@
 package io.omnipaxos.session;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +28,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionProperties;
-import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -38,7 +36,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.convert.ConversionService;
-import org.springframework.session.MapSession;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
@@ -74,8 +71,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 		@Bean
 		@Lazy(false)
 		ClusterSessionRepository sessionRepository(Replicated<SessionTable> table, OmniPaxosNode node,
-				Settings settings, SessionTimeout timeout, ObjectProvider<SessionIdGenerator> ids,
-				ConfigurableApplicationContext context,
+				Settings settings, ObjectProvider<SessionIdGenerator> ids, ConfigurableApplicationContext context,
 				@Qualifier("springSessionConversionService") @Nullable ConversionService conversions) {
 			// Also without peers: a node that uses discovery does not know them yet.
 			if (!node.transport().provesPeers()) {
@@ -89,8 +85,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 			AttributeCodec codec = (conversions != null) ? new AttributeCodec(conversions)
 					: AttributeCodec.javaSerialization(context.getClassLoader(), allowed);
 			return new ClusterSessionRepository(table, codec, ids.getIfUnique(UuidSessionIdGenerator::getInstance),
-					sessionScoped(context.getBeanFactory()),
-					Objects.requireNonNullElse(timeout.getTimeout(), MapSession.DEFAULT_MAX_INACTIVE_INTERVAL),
+					sessionScoped(context.getBeanFactory()), ConfiguredTimeout.of(context),
 					settings.maxSizeIn(Runtime.getRuntime().maxMemory()));
 		}
 

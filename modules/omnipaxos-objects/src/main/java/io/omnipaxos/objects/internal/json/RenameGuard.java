@@ -39,12 +39,12 @@ final class RenameGuard extends DelegatingDeserializer {
 	public Object deserialize(JsonParser parser, DeserializationContext ctxt) {
 		boolean object = parser.hasToken(JsonToken.START_OBJECT) || parser.hasToken(JsonToken.PROPERTY_NAME);
 		if (!object || ctxt.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-				|| !(getDelegatee() instanceof BeanDeserializerBase bean) || bean.hasAnySetter()) {
+				|| !(getDelegatee() instanceof BeanDeserializerBase) || this.components.open()) {
 			return super.deserialize(parser, ctxt);
 		}
 		Set<String> present = new LinkedHashSet<>();
 		try (TokenBuffer copy = copy(parser, ctxt, present)) {
-			check(present, bean, ctxt);
+			check(present, ctxt);
 			try (JsonParser again = copy.asParserOnFirstToken(ctxt)) {
 				return super.deserialize(again, ctxt);
 			}
@@ -65,7 +65,7 @@ final class RenameGuard extends DelegatingDeserializer {
 		return copy;
 	}
 
-	private void check(Set<String> present, BeanDeserializerBase bean, DeserializationContext ctxt) {
+	private void check(Set<String> present, DeserializationContext ctxt) {
 		Set<String> absent = new LinkedHashSet<>();
 		this.components.names().forEach((name, names) -> {
 			if (names.stream().noneMatch(present::contains)) {
@@ -76,9 +76,7 @@ final class RenameGuard extends DelegatingDeserializer {
 			return;
 		}
 		Set<String> unknown = new LinkedHashSet<>(present);
-		Set<String> known = new LinkedHashSet<>(this.components.others());
-		bean.collectAllPropertyNamesTo(known);
-		unknown.removeAll(known);
+		unknown.removeAll(this.components.others());
 		if (!unknown.isEmpty()) {
 			ctxt.reportInputMismatch(this,
 					"it has %s, which %s does not know, and lacks %s. If that is the same under another name, say so"

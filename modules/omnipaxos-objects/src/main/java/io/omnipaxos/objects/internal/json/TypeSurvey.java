@@ -321,9 +321,11 @@ final class TypeSurvey {
 		lookAtState(type, restored, empty, path);
 	}
 
+	@SuppressWarnings("deprecation")
 	private void lookAtComponent(BeanPropertyDefinition component, String path) {
 		AnnotatedMember member = component.getAccessor();
-		boolean plain = member.annotations()
+		// Jackson 3.0 fails to list the annotations of a member that has none.
+		boolean plain = member._annotationMap() == null || member.annotations()
 			.map((annotation) -> (Class<?>) annotation.annotationType())
 			.filter((annotation) -> annotation.getName().contains(".jackson."))
 			.allMatch(NAMING::contains);
