@@ -137,7 +137,7 @@ final class Attempt {
 	private @Nullable String write(Type type, @Nullable Object result) {
 		try {
 			String json = this.journal.values().writeResult(type, result);
-			if (json != null && result != null && Values.needsType(json)) {
+			if (json != null && result != null && StoredJson.parse(json).needsType()) {
 				this.unreadable.put(json, result);
 			}
 			return json;

@@ -17,9 +17,6 @@ import io.omnipaxos.work.WorkStatus.State;
  */
 final class Children {
 
-	/** The failure of a step whose child is done. Its method must not catch that. */
-	static final String TOO_LONG = "Its child is done, but the workflow has no room for the result. Cancel the workflow";
-
 	private Children() {
 	}
 
@@ -83,7 +80,8 @@ final class Children {
 			return done;
 		}
 		catch (WorkRefusedException ex) {
-			table.force(parent, name, step.ended(Phase.FAILED, done ? TOO_LONG : Failure.of(ex).text(), now));
+			table.force(parent, name,
+					step.ended(Phase.FAILED, done ? Failure.NO_ROOM_FOR_RESULT : Failure.of(ex).text(), now));
 			return false;
 		}
 	}

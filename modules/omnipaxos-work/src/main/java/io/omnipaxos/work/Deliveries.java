@@ -110,7 +110,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 	}
 
 	private static boolean hasMessages(Work work, String name) {
-		Step first = work.steps.get(name + "#1");
+		Step first = work.steps.get(Names.ofReceipt(name, 1));
 		return first != null && first.kind() == Kind.MESSAGE;
 	}
 

@@ -13,7 +13,13 @@ import java.util.stream.Stream;
  */
 record Failure(String reason, List<String> classes) {
 
-	/** The classes are the last line of the text. The previous release stores none. */
+	/**
+	 * The stored failure of a step whose child is done, but whose work has no room for
+	 * the result. It is recognized by this text, which therefore must not change.
+	 */
+	static final String NO_ROOM_FOR_RESULT = "Its child is done, but the workflow has no room for the result. Cancel the workflow";
+
+	/** The classes are the last line of the text, if they are stored. */
 	private static final String CLASSES = "\nClasses: ";
 
 	private static final int MAX_MESSAGE = 700;

@@ -127,7 +127,7 @@ final class Journal {
 
 	@Nullable Step known(Branch current, String name, Kind kind) {
 		Step known = this.work.steps().get(name);
-		if (known != null && known.kind() == Kind.ANSWER && kind != Kind.ANSWER && known.after() == null) {
+		if (known != null && known.isUnplacedAnswer() && kind != Kind.ANSWER) {
 			// The answer was given under the name of a step, and the method never waited
 			// for it.
 			return null;
@@ -281,9 +281,7 @@ final class Journal {
 					ForeignText.of(reason));
 			return current.leave(Why.CANCELLED, "the workflow was cancelled");
 		}
-		Step before = this.work.steps().get(Work.METHOD);
-		int failed = 1 + ((before != null) ? before.attempts() : 0);
-		store(current, Work.METHOD, Step.failed(answer, reason, failed, Step.RETRY_PAUSES));
+		store(current, Work.METHOD, Step.postponed(answer, reason, this.work.steps().get(Work.METHOD)));
 		return pause(current, Work.METHOD);
 	}
 

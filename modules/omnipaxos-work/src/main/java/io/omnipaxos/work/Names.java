@@ -12,7 +12,10 @@ import java.util.UUID;
 import io.omnipaxos.work.Step.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** The names of the steps that a method has come to, each of which needs its own. */
+/**
+ * The names of the steps that a method has come to, each of which needs its own. Names
+ * are stored, so those that are made here must not change.
+ */
 final class Names {
 
 	private static final int LONGEST = 100;
@@ -67,7 +70,14 @@ final class Names {
 
 	/** Returns the name of the step that takes the next message of a name. */
 	synchronized String nextMessage(String name) {
-		return name + "#" + this.messages.merge(name, 1, Integer::sum);
+		return ofReceipt(name, this.messages.merge(name, 1, Integer::sum));
+	}
+
+	/**
+	 * Returns the name of the step that takes a message. The first one has the number 1.
+	 */
+	static String ofReceipt(String message, int number) {
+		return message + "#" + number;
 	}
 
 	/** Returns the name of the message that a step takes. */
@@ -80,6 +90,21 @@ final class Names {
 		String id = parent + "/" + step;
 		return (id.length() <= LONGEST_ID) ? id
 				: UUID.nameUUIDFromBytes(parent.getBytes(StandardCharsets.UTF_8)) + "/" + step;
+	}
+
+	/** Returns the name of the {@link Step#timer} for an answer. */
+	static String ofTimer(String answer) {
+		return internal("limit " + answer);
+	}
+
+	/** Returns the name of the {@link Step#decision} that a change applies to a work. */
+	static String ofAdded(String change) {
+		return internal("added " + change);
+	}
+
+	/** Returns the name of an answer that only wakes a work for a new release. */
+	static String ofWakeUp(long index) {
+		return internal("release " + index);
 	}
 
 	static String internal(String name) {

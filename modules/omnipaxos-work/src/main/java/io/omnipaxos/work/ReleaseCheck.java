@@ -111,8 +111,7 @@ final class ReleaseCheck {
 		Setup setup = this.host.setup();
 		if (work != null && !Replay.of(setup, work, setup.method(work.method())).join().hasPaused()) {
 			try {
-				this.host
-					.tell(new Answer(id, Names.internal("release " + this.table.log().indexes().decided()), "true"));
+				this.host.tell(new Answer(id, Names.ofWakeUp(this.table.log().indexes().decided()), "true"));
 			}
 			catch (WorkRefusedException ex) {
 				logger.info("The workflow '{}' was not woken for this release: {}", work.label(), ex.getMessage());

@@ -191,7 +191,7 @@ record Reports(WorkTable table, long now) {
 	private static @Nullable String name(Map.Entry<String, Step> step) {
 		Step stored = step.getValue();
 		if (Work.METHOD.equals(step.getKey())) {
-			return stored.after();
+			return stored.unreadable();
 		}
 		return (stored.kind() == Kind.MESSAGE) ? Names.ofMessage(step.getKey()) : step.getKey();
 	}

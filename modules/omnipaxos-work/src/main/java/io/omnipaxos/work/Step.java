@@ -49,6 +49,28 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return new Step(kind, Phase.WAITING, after, null, 0, 0, (time != null) ? Math.max(0, time.toMillis()) : NEVER);
 	}
 
+	/**
+	 * Returns the step {@link Work#METHOD} of a method that can't read a stored value,
+	 * and tries again later.
+	 * @param answer name of the answer or message that it can't read, or {@code null}
+	 * @param before what is stored of its earlier tries
+	 */
+	static Step postponed(@Nullable String answer, String reason, @Nullable Step before) {
+		return failed(answer, reason, 1 + ((before != null) ? before.attempts : 0), RETRY_PAUSES);
+	}
+
+	/** Returns one that keeps the time of a wait whose answer can't be read. */
+	static Step timer(Duration time) {
+		return waiting(Kind.SLEEP, null, time);
+	}
+
+	/**
+	 * Returns a decision: a sleep that is over, which no later release has to come to.
+	 */
+	static Step decision() {
+		return new Step(Kind.SLEEP, Phase.DONE, null, null, 0, 0, 0);
+	}
+
 	/** Returns one whose attempt has begun, after those that are known. */
 	static Step running(@Nullable String after, @Nullable Step known) {
 		boolean failed = known != null && known.phase == Phase.DUE;
@@ -93,6 +115,13 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return this.phase == Phase.DUE && this.millis == NEVER;
 	}
 
+	/**
+	 * Returns whether this is an answer for which the method is not known to have waited.
+	 */
+	boolean isUnplacedAnswer() {
+		return this.kind == Kind.ANSWER && this.after == null;
+	}
+
 	/** An answer replaces a message that its method can't read. */
 	boolean takesAnswers() {
 		return this.kind == Kind.ANSWER || (this.kind == Kind.MESSAGE && isDone());
@@ -100,7 +129,17 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 
 	/** Returns whether this may be an answer that the method has not come to. */
 	boolean isEarlyAnswer() {
-		return this.kind == Kind.ANSWER && isDone() && this.after == null && this.text != null;
+		return isUnplacedAnswer() && isDone() && this.text != null;
+	}
+
+	/** Returns whether the method has no room for the result of this child. */
+	boolean lacksRoomForResult() {
+		return this.phase == Phase.FAILED && Failure.NO_ROOM_FOR_RESULT.equals(this.text);
+	}
+
+	/** Returns the answer or message that a {@linkplain #postponed method} can't read. */
+	@Nullable String unreadable() {
+		return this.after;
 	}
 
 	/** Returns when it is due, if it waits. */

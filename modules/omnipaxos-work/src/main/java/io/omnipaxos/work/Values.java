@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.objects.internal.json.Flaw;
 import io.omnipaxos.objects.internal.json.JsonCodec;
+import io.omnipaxos.work.StoredJson.Mapper;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -40,15 +41,6 @@ final class Values {
 	private static final Codecs STANDARD = new Codecs(null, false);
 
 	static final Values DEFAULT = new Values(null);
-
-	/** Begins the JSON that the application's mapper has written. */
-	private static final String OWN = "\t";
-
-	/** Begins JSON in which the default mapper has written constants by their names. */
-	private static final String BY_NAME = " ";
-
-	/** Ends the JSON of a result that its step's type would not restore. */
-	private static final String NEEDS_TYPE = "\r";
 
 	private static final ObjectReader TREES = JsonMapper.shared()
 		.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
@@ -87,23 +79,19 @@ final class Values {
 			return write(type, value, false);
 		}
 		catch (IllegalArgumentException ex) {
-			return writeUnchecked(value) + NEEDS_TYPE;
+			return writeUnchecked(value).needingType().text();
 		}
 	}
 
-	private String writeUnchecked(Object value) {
+	private StoredJson writeUnchecked(Object value) {
 		try {
 			// Also has the names of subtypes.
-			return write(value, false);
+			return StoredJson.parse(write(value, false));
 		}
 		catch (IllegalArgumentException ex) {
-			return BY_NAME + new String(STANDARD.of(Object.class).encodePresent(value), StandardCharsets.UTF_8);
+			return new StoredJson(Mapper.BY_NAME, false,
+					new String(STANDARD.of(Object.class).encodePresent(value), StandardCharsets.UTF_8));
 		}
-	}
-
-	/** Returns whether a result can only be read with a more exact type than it had. */
-	static boolean needsType(@Nullable String json) {
-		return json != null && json.endsWith(NEEDS_TYPE);
 	}
 
 	static String askForType(Type vague) {
@@ -154,7 +142,8 @@ final class Values {
 			if (this.own == null) {
 				throw ex;
 			}
-			return OWN + (sorted ? this.own.sorted() : this.own).write(type, value);
+			return new StoredJson(Mapper.APPLICATION, false, (sorted ? this.own.sorted() : this.own).write(type, value))
+				.text();
 		}
 	}
 
@@ -172,7 +161,7 @@ final class Values {
 	 */
 	private String write(Object value, boolean sorted) {
 		if (value instanceof JsonNode tree) {
-			return BY_NAME + tree;
+			return new StoredJson(Mapper.BY_NAME, false, tree.toString()).text();
 		}
 		if (value instanceof Collection<?> elements) {
 			return writeAll(elements, sorted);
@@ -206,9 +195,8 @@ final class Values {
 		}
 	}
 
-	/** Tabs after a number tell its class. */
 	private @Nullable Object readWithoutClasses(Type type, String json) {
-		return read(type, json.replaceAll("(?<=\\d)\\t+", ""));
+		return read(type, StoredJson.parse(json).withoutClassesOfNumbers().text());
 	}
 
 	private static Object unordered(JsonNode json) {
@@ -228,11 +216,7 @@ final class Values {
 				&& !elements.spliterator().hasCharacteristics(Spliterator.ORDERED)) {
 			Collections.sort(parts);
 		}
-		String mark = Stream.of(OWN, BY_NAME)
-			.filter((start) -> parts.stream().anyMatch((part) -> part.startsWith(start)))
-			.findFirst()
-			.orElse("");
-		return mark + "[" + String.join(",", parts) + "]";
+		return StoredJson.array(parts).text();
 	}
 
 	/** Returns whether a value is a number whose class {@code List.class} would lose. */
@@ -255,15 +239,16 @@ final class Values {
 		if (json == null || isVoid(type)) {
 			return null;
 		}
-		if (needsType(json) && isVague(type)) {
+		StoredJson stored = StoredJson.parse(json);
+		if (stored.needsType() && isVague(type)) {
 			throw new IllegalArgumentException(askForType(type));
 		}
-		Codecs codecs = (this.own != null && json.startsWith(OWN)) ? this.own : codecs(type);
+		Codecs codecs = (this.own != null && stored.mapper() == Mapper.APPLICATION) ? this.own : codecs(type);
 		Object value = codecs.of(type).decode(json.getBytes(StandardCharsets.UTF_8));
 		// Jackson takes a number for the position of a constant.
-		if (value instanceof Enum<?> && json.strip().matches("\"?\\d+\"?")
-				&& !codecs.write(type, value).strip().replace("\"", "").equals(json.strip().replace("\"", ""))) {
-			throw new IllegalArgumentException("Not a %s: %s".formatted(type.getTypeName(), json.strip()));
+		if (value instanceof Enum<?> && stored.scalar().matches("\\d+")
+				&& !StoredJson.parse(codecs.write(type, value)).scalar().equals(stored.scalar())) {
+			throw new IllegalArgumentException("Not a %s: %s".formatted(type.getTypeName(), stored.json()));
 		}
 		return value;
 	}

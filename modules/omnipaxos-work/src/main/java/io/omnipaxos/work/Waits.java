@@ -84,10 +84,10 @@ record Waits(Journal journal) {
 	 * Meanwhile another step keeps the time.
 	 */
 	private boolean hasTimedOut(Branch current, String name, Duration time) {
-		String timer = Names.internal("limit " + name);
+		String timer = Names.ofTimer(name);
 		Step known = this.journal.work.steps().get(timer);
 		if (known == null) {
-			this.journal.store(current, timer, Step.waiting(Kind.SLEEP, null, time));
+			this.journal.store(current, timer, Step.timer(time));
 		}
 		return known != null && known.isDone() && this.journal.isUpgraded(current);
 	}
@@ -159,8 +159,10 @@ record Waits(Journal journal) {
 			}
 		}
 		if (known != null && known.phase() == Phase.FAILED) {
-			if (Children.TOO_LONG.equals(known.text())) {
-				throw current.leave(Why.FAILED, "The step '%s' failed: %s".formatted(name, known.text()));
+			if (known.lacksRoomForResult()) {
+				throw current.leave(Why.FAILED,
+						"The child '%s' is done, but the workflow has no room for its result. Cancel the workflow"
+							.formatted(name));
 			}
 			throw new StepFailedException(name, String.valueOf(known.text()));
 		}
@@ -183,14 +185,11 @@ record Waits(Journal journal) {
 		}
 	}
 
-	/**
-	 * Returns whether no earlier run has passed this place. That is stored as a sleep
-	 * that is over, which no later release has to come to.
-	 */
+	/** Returns whether no earlier run has passed this place. */
 	boolean added(String name) {
 		Branch current = enter(name, null);
 		current.check((current.fork != null) ? Names.addedInBranch(name) : null);
-		String decision = Names.internal("added " + name);
+		String decision = Names.ofAdded(name);
 		if (this.journal.work.steps().containsKey(decision)) {
 			return true;
 		}
@@ -199,7 +198,7 @@ record Waits(Journal journal) {
 			return false;
 		}
 		this.journal.checkTurn(current);
-		this.journal.store(current, decision, new Step(Kind.SLEEP, Phase.DONE, null, null, 0, 0, 0));
+		this.journal.store(current, decision, Step.decision());
 		return true;
 	}
 

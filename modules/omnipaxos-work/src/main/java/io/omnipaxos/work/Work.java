@@ -146,7 +146,7 @@ final class Work {
 	/** The same, also while the method tries again, or after it has succeeded. */
 	boolean wasUnreadable(String answer) {
 		Step method = this.steps.get(METHOD);
-		return method != null && answer.equals(method.after());
+		return method != null && answer.equals(method.unreadable());
 	}
 
 	/** Returns whether it has been interrupted so often that it may crash its nodes. */

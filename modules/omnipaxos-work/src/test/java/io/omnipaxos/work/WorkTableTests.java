@@ -281,7 +281,7 @@ class WorkTableTests {
 		apply(table, 7, new Retry("a"));
 		apply(table, 8, call("a", 7, "part"));
 		assertThat(table.work("a/part").state).isEqualTo(State.DONE);
-		assertThat(table.work("a").step("part").text()).isEqualTo(Children.TOO_LONG);
+		assertThat(table.work("a").step("part").text()).isEqualTo(Failure.NO_ROOM_FOR_RESULT);
 
 		apply(table, 9, new Cancel("a"));
 		assertThat(table.work("a/part")).matches((child) -> child.cancelling && child.state == State.RUNNING);

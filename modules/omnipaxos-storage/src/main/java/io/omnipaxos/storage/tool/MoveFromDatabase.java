@@ -19,9 +19,6 @@ import io.omnipaxos.storage.format.NodeIdentity;
  */
 final class MoveFromDatabase {
 
-	/** What instances report as the destination until a copy is complete. */
-	private static final String LEAVING = "a copy that is not complete: repeat the move, or undo it with 'cancel'";
-
 	private final PrintStream out;
 
 	private final SharedPlace from;
@@ -34,13 +31,13 @@ final class MoveFromDatabase {
 		this.logs = from.existingLogs().values();
 	}
 
-	private Optional<String> destination() {
-		return this.logs.stream().map(SharedLog::moved).filter(Objects::nonNull).findFirst();
+	private Optional<Destination> destination() {
+		return this.logs.stream().map(SharedLog::moved).filter(Objects::nonNull).findFirst().map(Destination::new);
 	}
 
 	/** Moves the logs, or completes an interrupted move. */
 	void run(Place to, NodeId node) {
-		String chosen = destination().filter((text) -> !text.equals(LEAVING)).orElse(null);
+		Destination chosen = destination().filter((one) -> !one.equals(Destination.UNDECIDED)).orElse(null);
 		NodeIdentity identity = (chosen != null) ? finish(to, chosen) : copy(to, node);
 		this.out.printf("Moved. %s. No instance starts from the database any more%n", FirstNode.starting(to, identity));
 		to.markUnclaimed(identity.cluster());
@@ -55,7 +52,7 @@ final class MoveFromDatabase {
 		to.checkRoom(inventory.bytes());
 		NodeIdentity identity = NodeIdentity.draw(this.from.cluster(), node, false);
 		try (FirstNode target = new FirstNode(to, identity, SharedStorage.CONFIGURATION.configurationId())) {
-			storage.markMoved(LEAVING);
+			storage.markMoved(Destination.UNDECIDED.text());
 			try {
 				// An instance may have started, and written, since the first reading.
 				this.from.checkStopped();
@@ -67,22 +64,18 @@ final class MoveFromDatabase {
 							+ " move with 'cancel'. The cause:%n", to);
 				throw ex;
 			}
-			storage.markMoved("%s in %s".formatted(nameOf(identity), to));
+			storage.markMoved(Destination.of(identity.storageId(), to.toString()).text());
 			target.activate();
 		}
 		return identity;
 	}
 
-	private static String nameOf(NodeIdentity copy) {
-		return "the storage " + copy.storageId();
-	}
-
 	/** Activates the chosen copy, unless this was done before. */
-	private NodeIdentity finish(Place to, String chosen) {
+	private NodeIdentity finish(Place to, Destination chosen) {
 		try (NodeData target = to.open()) {
 			NodeIdentity found = target.identity();
 			MoveMark mark = MoveMark.of(found).orElse(null);
-			if (mark == null || mark.stage() != MoveMark.Stage.ARRIVING || !chosen.startsWith(nameOf(found))) {
+			if (mark == null || mark.stage() != MoveMark.Stage.ARRIVING || !chosen.isStorage(found.storageId())) {
 				throw new StorageException("%s does not wait for them".formatted(to), null);
 			}
 			target.identify(mark.removedFrom(found));
@@ -90,15 +83,17 @@ final class MoveFromDatabase {
 		}
 		catch (StorageException ex) {
 			throw new StorageException(
-					"The logs of %s were already moved, to %s. %s".formatted(this.from, chosen, ex.getMessage()), ex);
+					"The logs of %s were already moved, to %s. %s".formatted(this.from, chosen.text(), ex.getMessage()),
+					ex);
 		}
 	}
 
 	/** Cancels a move for which no copy was chosen. */
 	void cancel() {
-		if (destination().filter(LEAVING::equals).isEmpty()) {
+		if (destination().filter(Destination.UNDECIDED::equals).isEmpty()) {
 			throw new StorageException("There is nothing to cancel for %s. %s".formatted(this.from,
-					destination().map((text) -> "Its logs were moved to " + text).orElse("No move was started")), null);
+					destination().map((one) -> "Its logs were moved to " + one.text()).orElse("No move was started")),
+					null);
 		}
 		this.from.storage().markMoved(null);
 		this.out.printf("Instances start from %s again. The incomplete copies can be deleted%n", this.from);
