@@ -725,6 +725,7 @@
 								<excludeArtifact>playground</excludeArtifact>
 								<excludeArtifact>sample-kv-app</excludeArtifact>
 								<excludeArtifact>benchmarks</excludeArtifact>
+								<excludeArtifact>manual-examples</excludeArtifact>
 								<excludeArtifact>system-tests</excludeArtifact>
 								<excludeArtifact>earliest-boot</excludeArtifact>
 							</excludeArtifacts>

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/operate/troubleshooting.md says what to do about each alert and code.
+# Alert rules for Prometheus. Put the address of your copy of this repository in front of each runbook_url.
 # They name no cluster: where one Prometheus watches several, add its label to "by (...)".
 groups:
   - name: omnipaxos
@@ -11,7 +11,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ if $labels.log }}Log {{ $labels.log }}{{ else }}The cluster{{ end }} decides nothing: most nodes have no healthy leader"
-          description: "Writes wait. If the logs are in memory, don't restart the nodes that are left: they have the last copy. See 'A majority is gone' in docs/operate/troubleshooting.md."
+          description: "Writes wait. Check the database, or start the missing instances. If the logs are in memory, don't restart the instances that are left: they have the last copy."
+          runbook_url: "docs/operate/alerts.md#omnipaxosdoesnotserve"
 
       - alert: OmniPaxosNodeDown
         expr: up{job="omnipaxos"} == 0
@@ -20,7 +21,8 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          description: "One more failure may stop a cluster of three. See 'A node dies' in docs/operate/troubleshooting.md."
+          description: "Start it again, with its disk if it has one. Without a shared database, one more failure may stop a cluster of three."
+          runbook_url: "docs/operate/alerts.md#omnipaxosnodedown"
 
       - alert: OmniPaxosNodeUnhealthy
         # A node without a vote may be meant to have none, and a new log waits during an upgrade.
@@ -30,7 +32,8 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} reports {{ $labels.code }} for log {{ $labels.log }}"
-          description: "One more failure may stop a cluster of three. See the code in docs/operate/troubleshooting.md."
+          description: "Its health gives the reason. docs/reference/health-codes.md says what to do for each code."
+          runbook_url: "docs/operate/alerts.md#omnipaxosnodeunhealthy"
 
       - alert: OmniPaxosReplicaFailed
         expr: omnipaxos_reason{code=~"storage-failed|log-failed|log-diverged|history-lost"} == 1
@@ -38,7 +41,8 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has stopped log {{ $labels.log }}: {{ $labels.code }}"
-          description: "Its health names the cause. Fix that, and restart the node. See the code in docs/operate/troubleshooting.md."
+          description: "Its health names the cause. Fix that, and restart the instance."
+          runbook_url: "docs/operate/alerts.md#omnipaxosreplicafailed"
 
       - alert: OmniPaxosPeerUnreachable
         expr: omnipaxos_peer_connected == 0
@@ -47,7 +51,8 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} can't send to node {{ $labels.peer }}"
-          description: "The health of {{ $labels.instance }} says why. See 'Health reports a disconnected peer' in docs/operate/troubleshooting.md."
+          description: "The health of {{ $labels.instance }} says why."
+          runbook_url: "docs/operate/alerts.md#omnipaxospeerunreachable"
 
       - alert: OmniPaxosElections
         expr: max by (log) (increase(omnipaxos_elections_total[10m])) > 2
@@ -55,7 +60,8 @@ groups:
           severity: warning
         annotations:
           summary: "The leader of log {{ $labels.log }} has changed {{ $value | humanize }} times in ten minutes"
-          description: "A machine pauses, a link is bad, or the election timeout is too short. See 'A node hangs' and 'Links are slow' in docs/operate/troubleshooting.md."
+          description: "A machine pauses, a link is bad, or the election timeout is too short."
+          runbook_url: "docs/operate/alerts.md#omnipaxoselections"
 
       - alert: OmniPaxosRefuses
         expr: sum by (log) (rate(omnipaxos_refused_total[1m])) > 0
@@ -64,7 +70,8 @@ groups:
           severity: warning
         annotations:
           summary: "Appends to log {{ $labels.log }} are refused"
-          description: "Too many requests wait, or the log has ended or failed. See 'A request has failed' in docs/operate/troubleshooting.md."
+          description: "Too many requests wait, or the log has ended or failed."
+          runbook_url: "docs/operate/alerts.md#omnipaxosrefuses"
 
       - alert: OmniPaxosPeerFallsBehind
         # Only the leader always knows how far the others are.
@@ -74,7 +81,8 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.peer }} is {{ $value | humanize }} entries of log {{ $labels.log }} behind, and does not catch up"
-          description: "Its health names a code, its link is slow, or its disk is: see 'A disk is slow' in docs/operate/troubleshooting.md."
+          description: "Its health names a code, or its link or its disk is slow."
+          runbook_url: "docs/operate/alerts.md#omnipaxospeerfallsbehind"
 
       - alert: OmniPaxosListenerFallsBehind
         expr: omnipaxos_subscription_lag > 1000 and delta(omnipaxos_subscription_lag[5m]) >= 0
@@ -83,7 +91,8 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.subscription }} on {{ $labels.instance }} is {{ $value | humanize }} entries of log {{ $labels.log }} behind"
-          description: "The listener is slow, waits for an upgrade, or has failed: the health component omniPaxosListeners says which. See 'A listener fails' in docs/operate/troubleshooting.md."
+          description: "The listener is slow, waits for an upgrade, or has failed. The health component omniPaxosListeners says which."
+          runbook_url: "docs/operate/alerts.md#omnipaxoslistenerfallsbehind"
 
       - alert: OmniPaxosWorksStuck
         # During its next attempt, a stuck work counts as running.
@@ -93,4 +102,5 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} workflows of durable methods: {{ $labels.state }}"
-          description: "They need an operator, or another service. See 'A workflow is stuck or has failed' in docs/operate/troubleshooting.md."
+          description: "They need an operator, or another service. /actuator/omnipaxoswork shows the step and the reason."
+          runbook_url: "docs/operate/alerts.md#omnipaxosworksstuck"

@@ -9,6 +9,8 @@ omnipaxos:
     1: http://kv-1:8080
     2: http://kv-2:8080
     3: http://kv-3:8080
+  transport:
+    secret: ${KV_SECRET}
   storage:
     type: file
     file:

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -27,14 +28,16 @@ class DocumentationTests {
 
 	private static final Path README = Project.root().resolve("README.md");
 
-	private static final Path LOG = Project.root().resolve("docs/advanced/log.md");
+	private static final Path INSTALL = Project.root().resolve("docs/start/install.md");
 
 	private static final Path CONFIGURATION = Project.root().resolve("docs/reference/properties.md");
 
 	private static final Pattern CODE = Pattern.compile("^ *```(\\w*)\\R(.*?)^ *```",
 			Pattern.DOTALL | Pattern.MULTILINE);
 
-	private static final Pattern ARTIFACT = Pattern.compile("<artifactId>(.+?)</artifactId>");
+	/** A page in a message or a comment, with a heading before or after it. */
+	private static final Pattern CITED = Pattern
+		.compile("(?:'([A-Z][\\w ]+)' in )?(docs/[a-z/-]+\\.md)(?:, '([A-Z][\\w ]+)')?");
 
 	private static final Pattern CLASS = Pattern.compile("\\{@(?:code|link) (?:[a-z.]+\\.)?([A-Z]\\w*)");
 
@@ -85,14 +88,30 @@ class DocumentationTests {
 			.noneMatch((line) -> line.contains(" # "));
 	}
 
-	/** Users of Gradle copy them from there. */
-	@ParameterizedTest
-	@ValueSource(strings = { "pom.xml", "build.gradle" })
-	void theStarterHasTheDependenciesThatTheManualNames(String file) {
-		String build = read(Project.root().resolve("examples/starter").resolve(file));
-		assertThat(ARTIFACT.matcher(String.join("", code(LOG, "xml"))).results().map((artifact) -> artifact.group(1)))
-			.isNotEmpty()
-			.allSatisfy((artifact) -> assertThat(build).containsPattern("[:>]" + artifact + "\\b"));
+	@Test
+	void thePageOnInstallingQuotesTheBuildsOfTheStarter() {
+		Path starter = Project.root().resolve("examples/starter");
+		assertThat(code(INSTALL, "groovy")).containsExactly(read(starter.resolve("build.gradle")));
+		assertThat(read(starter.resolve("pom.xml"))).containsIgnoringWhitespaces(code(INSTALL, "xml").get(0));
+	}
+
+	@Test
+	void theIndexListsEveryPage() {
+		Path docs = Project.root().resolve("docs");
+		Path index = docs.resolve("README.md");
+		assertThat(LINK.matcher(read(index)).results().map((link) -> docs.resolve(link.group(1))))
+			.containsAll(documents().filter((page) -> page.startsWith(docs) && !page.equals(index)).toList());
+	}
+
+	@Test
+	void pagesThatMessagesCiteExist() {
+		assertThat(CITED.matcher(OperationsGuideTests.code()).results()).isNotEmpty().allSatisfy((cited) -> {
+			Path page = Project.root().resolve(cited.group(2));
+			assertThat(page).exists();
+			Stream.of(cited.group(1), cited.group(3))
+				.filter(Objects::nonNull)
+				.forEach((heading) -> assertThat(read(page)).contains("# " + heading + "\n"));
+		});
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,8 +34,8 @@ class OperationsGuideTests {
 	private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
 
 	private final String guide = Stream
-		.of("operate/actuator", "advanced/members", "advanced/maintenance", "operate/troubleshooting",
-				"operate/upgrading")
+		.of("operate/actuator", "operate/alerts", "operate/troubleshooting", "operate/upgrading", "advanced/members",
+				"advanced/lost-majority", "advanced/maintenance", "reference/health-codes", "reference/metrics")
 		.map((page) -> read(Project.root().resolve("docs/%s.md".formatted(page))))
 		.collect(Collectors.joining());
 
@@ -67,6 +68,15 @@ class OperationsGuideTests {
 	@Test
 	void everyCodeIsExplained() {
 		assertThat(codes()).isNotEmpty().allMatch((code) -> this.guide.contains("`%s`".formatted(code)));
+	}
+
+	@Test
+	void everyAlertLinksToItsSection() {
+		assertThat(Stream.of(this.alerts.split("- alert: ")).skip(1)).isNotEmpty().allSatisfy((alert) -> {
+			String name = alert.lines().findFirst().orElseThrow();
+			assertThat(alert).contains("runbook_url: \"docs/operate/alerts.md#" + name.toLowerCase(Locale.ROOT) + "\"");
+			assertThat(this.guide).contains("\n## " + name + "\n");
+		});
 	}
 
 	/** In memory, the restart that an operator would try first loses everything. */

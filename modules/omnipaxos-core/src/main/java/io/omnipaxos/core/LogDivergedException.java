@@ -10,8 +10,8 @@ public final class LogDivergedException extends IllegalStateException {
 	private static final long serialVersionUID = 1L;
 
 	private static final String ADVICE = "Restart this node, with an empty storage if it has a disk: it then fetches the"
-			+ " continued log. With fixed node IDs, add it again if it should vote. See docs/advanced/members.md, 'When the"
-			+ " majority is lost'";
+			+ " continued log. With fixed node IDs, add it again if it should vote. See"
+			+ " docs/advanced/lost-majority.md";
 
 	/**
 	 * Creates the exception.

@@ -67,8 +67,8 @@ final class Operations {
 	/** Continues the cluster without its other voters. */
 	CompletableFuture<ClusterConfig> continueAlone(String who) {
 		logger.warn("{} asked this node to continue without the other voters. That loses what only they have. Steps and"
-				+ " effects may repeat, and projections may repeat or skip events. See docs/advanced/members.md, 'When the"
-				+ " majority is lost'", who);
+				+ " effects may repeat, and projections may repeat or skip events. See"
+				+ " docs/advanced/lost-majority.md", who);
 		return this.node.continueAlone().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 	}
 

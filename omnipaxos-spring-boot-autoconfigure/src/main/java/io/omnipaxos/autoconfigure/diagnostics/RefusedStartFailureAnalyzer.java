@@ -59,7 +59,7 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			can be stored, and how you can change them later.""";
 
 	private static final String CHANGE_THE_STATE = """
-			Change the class as described. docs/state/first-state.md explains what a state may contain, and docs/state/changing-types.md \
+			Change the class as described. docs/state/rules.md explains what a state may contain, and docs/state/changing-types.md \
 			what commands and their results may contain.""";
 
 	private static final String UPGRADE = """

@@ -71,7 +71,7 @@ final class NetworkFormation implements ClusterFormation {
 		return DataSafety.ofNodeWith(storage,
 				"as long as a majority of the voters keeps running and each release has its log",
 				"To keep it, set 'omnipaxos.cluster.discovery=database', or give each instance a disk with"
-						+ " 'omnipaxos.storage.type=file' and 'omnipaxos.storage.file.path' (docs/deploy/modes.md)");
+						+ " 'omnipaxos.storage.type=file' and 'omnipaxos.storage.file.path' (docs/deploy/disks.md)");
 	}
 
 	@Override

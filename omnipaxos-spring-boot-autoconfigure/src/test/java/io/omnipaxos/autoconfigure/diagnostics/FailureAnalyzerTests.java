@@ -196,7 +196,7 @@ class FailureAnalyzerTests {
 		assertFails("spring.main.sources", LoggingState.class.getName());
 		assertThat(output).contains("APPLICATION FAILED TO START", "The replicated state " + Seats.class.getName(),
 				"Seats.log: Logger may be implemented by any class", "make the field static or transient",
-				"docs/state/first-state.md explains what a state may contain");
+				"docs/state/rules.md explains what a state may contain");
 	}
 
 	@Test

@@ -48,9 +48,6 @@ class OperatorIT {
 				assertThat(operator.type(command.text())).as(command.text()).contains("{");
 			}
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/troubleshooting.md")) {
-			assertThat(operator.type(command.text())).as(command.text()).contains("keyValue");
-		}
 		for (Command command : Manual.typed(Reader.OPERATOR, "docs/advanced/maintenance.md")) {
 			if (command.text().startsWith("curl ")) {
 				assertThat(operator.type(command.text())).as(command.text()).contains("\"configurationId\":3");
@@ -60,11 +57,9 @@ class OperatorIT {
 
 	@Test
 	void nodesStartFasterAsThePageSays() throws IOException {
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/actuator.md")) {
-			if (command.text().startsWith("java ")) {
-				try (Terminal terminal = host(1)) {
-					terminal.type(command.text());
-				}
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/advanced/faster-start.md")) {
+			try (Terminal terminal = host(1)) {
+				terminal.type(command.text());
 			}
 		}
 	}

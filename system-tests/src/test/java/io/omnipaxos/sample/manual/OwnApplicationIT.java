@@ -88,10 +88,9 @@ class OwnApplicationIT {
 		}
 	}
 
-	/** With Gradle, users copy those of the application, according to the manual. */
 	@ParameterizedTest
 	@EnumSource
-	void theKeyValueStoreIsBuiltWithTheDependenciesOfItsPage(BuildTool tool) throws IOException {
+	void theKeyValueStoreIsBuiltWithTheDependenciesOfTheManual(BuildTool tool) throws IOException {
 		Path main = Files.createDirectories(this.directory.resolve("src/main/java/tutorial"));
 		Path test = Files.createDirectories(this.directory.resolve("src/test/java/tutorial"));
 		for (String name : new String[] { "KeyValue", "KeyValueSnapshot", "KeyValueSnapshotter", "KeyValueStore",
@@ -101,7 +100,7 @@ class OwnApplicationIT {
 		Files.copy(TUTORIAL.resolve("KeyValueStoreTests.java"), test.resolve("KeyValueStoreTests.java"));
 		String build = Files.readString(STARTER.resolve(tool.file));
 		if (tool == BuildTool.MAVEN) {
-			Matcher added = ADDED.matcher(Files.readString(Manual.ROOT.resolve("docs/advanced/log.md")));
+			Matcher added = ADDED.matcher(Files.readString(Manual.ROOT.resolve("docs/start/install.md")));
 			assertThat(added.find()).isTrue();
 			build = DEPENDENCIES.matcher(build).replaceFirst(Matcher.quoteReplacement(added.group(1)));
 		}

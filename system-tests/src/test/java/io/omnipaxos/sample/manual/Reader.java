@@ -15,7 +15,7 @@ enum Reader {
 	DEVELOPER("(?!docs/start/(sample|tutorial)\\.md)", "mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(advanced/(maintenance|members)|operate/(actuator|troubleshooting))\\.md",
+	OPERATOR("docs/(advanced/(faster-start|maintenance|members)|operate/actuator)\\.md",
 			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/|omnipaxos"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */

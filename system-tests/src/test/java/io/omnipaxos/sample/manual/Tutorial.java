@@ -1,6 +1,7 @@
 package io.omnipaxos.sample.manual;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,35 +27,55 @@ record Tutorial(Path directory, Terminal terminal) {
 
 	void follow() throws IOException {
 		for (Command command : Manual.typed(Reader.LEARNER, PAGE)) {
-			if (command.text().equals("mvn -q test")) {
-				this.terminal.close();
-				// Otherwise, the nodes of the test would look like a server.
-				this.terminal.type(command.text() + " >build.log");
-				Files.writeString(this.directory.resolve("src/main/java/com/example/votes/Polls.java"), block("java"));
-			}
-			else {
-				assertThat(this.terminal.type(command.text())).as(command.text()).contains(command.output());
+			switch (command.text()) {
+				case "mvn -q test" -> {
+					this.terminal.close();
+					build(command);
+					Files.writeString(this.directory.resolve("src/main/java/com/example/votes/Polls.java"),
+							block("java"));
+				}
+				case "mvn -q package" -> {
+					this.terminal.close();
+					Path pom = this.directory.resolve("pom.xml");
+					Files.writeString(pom,
+							Files.readString(pom).replace("\n\t</dependencies>", block("xml") + "</dependencies>"));
+					build(command);
+				}
+				default -> assertThat(this.terminal.type(command.text())).as(command.text()).contains(command.output());
 			}
 		}
-		this.terminal.close();
-		Path pom = this.directory.resolve("pom.xml");
-		Files.writeString(pom, Files.readString(pom).replace("\n\t</dependencies>", block("xml") + "</dependencies>"));
-		this.terminal.type("mvn -q package -DskipTests");
-		downAndUp();
+		String url = DatabaseServer.untilExit(DatabaseServer::postgreSql).url();
+		int port = URI.create(url.substring("jdbc:".length())).getPort();
+		String client = "PGHOST=127.0.0.1 PGPORT=%s ".formatted(port);
+		this.terminal.type(client + "psql -U postgres -c 'CREATE USER shop' -c 'CREATE DATABASE shop OWNER shop'");
+		downAndUp("jdbc:postgresql://127.0.0.1:%s/shop?user=shop".formatted(port));
+		backUp(client);
 	}
 
-	private void downAndUp() throws IOException {
+	/** The output goes to a file, or the nodes of the tests would look like a server. */
+	private void build(Command command) {
+		this.terminal.type(command.text() + " >build.log || { grep ERROR build.log; exit 1; }");
+	}
+
+	private void downAndUp(String url) throws IOException {
 		// A container does not have the directory with the earlier votes.
 		String instance = "cd target && %s java -jar votes-*-SNAPSHOT.jar '--spring.datasource.url=%s' --server.port="
-			.formatted(settingsOfCompose(), DatabaseServer.untilExit(DatabaseServer::postgreSql).url());
+			.formatted(settingsOfCompose(), url);
 		List.of(8080, 8081, 8082).forEach((port) -> this.terminal.type(instance + port));
 		this.terminal.type("curl -f -X POST http://127.0.0.1:8081/votes/coffee");
 		this.terminal.type("curl -f -X PUT http://127.0.0.1:8082/polls/dinner");
 		this.terminal.close();
-
 		this.terminal.type(instance + 8080);
-
 		assertThat(this.terminal.type("curl http://127.0.0.1:8080/polls/dinner")).contains("{coffee=1}");
+	}
+
+	/** Types what the tutorial runs in the container of the database. */
+	private void backUp(String client) {
+		String inContainer = "docker compose exec -T db ";
+		assertThat(Manual.commands(PAGE)).filteredOn((command) -> command.text().startsWith(inContainer))
+			.singleElement()
+			.satisfies((command) -> this.terminal.type(command.text().replace(inContainer, client)));
+		assertThat(this.terminal.type("pg_restore --list shop.dump")).contains("TABLE DATA public omnipaxos_shared_");
 	}
 
 	private static String settingsOfCompose() throws IOException {

@@ -1,0 +1,8 @@
+package com.example.reports;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class ReportsApplication {
+
+}
