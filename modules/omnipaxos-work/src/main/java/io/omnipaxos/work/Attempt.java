@@ -284,10 +284,9 @@ final class Attempt {
 
 	/**
 	 * Tells the cluster that this takes long.
-	 * @param upgraded whether a {@link NewerCommand} may be submitted
 	 * @param cluster submits a command without waiting
 	 */
-	synchronized void report(boolean upgraded, Consumer<Command<WorkTable, ?>> cluster) {
+	synchronized void report(Consumer<Command<WorkTable, ?>> cluster) {
 		if (this.over || System.nanoTime() - this.begun < LONG.toNanos()) {
 			return;
 		}
@@ -296,13 +295,12 @@ final class Attempt {
 			this.announced = true;
 			cluster.accept(this.journal.storing(this.name, this.running));
 		}
-		if (!this.overdue && upgraded && !hasTimeout()
-				&& this.setup.clock.millis() - this.begunAt > OVERDUE.toMillis()) {
+		if (!this.overdue && !hasTimeout() && this.setup.clock.millis() - this.begunAt > OVERDUE.toMillis()) {
 			this.overdue = true;
 			logger.warn(
 					"The step '{}' of the workflow '{}' has been running for more than {} minutes. Give it a timeout",
 					ForeignText.of(this.name), this.journal.work.label(), OVERDUE.toMinutes());
-			cluster.accept(new NewerCommand.Overdue(this.journal.work.id(), this.journal.turn, this.name));
+			cluster.accept(new RunCommand.Overdue(this.journal.work.id(), this.journal.turn, this.name));
 		}
 	}
 

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
-import io.omnipaxos.work.NewerCommand.Expire;
-import io.omnipaxos.work.WorkCommand.Cancel;
-import io.omnipaxos.work.WorkCommand.Retry;
-import io.omnipaxos.work.WorkCommand.Start;
+import io.omnipaxos.work.UserCommand.Cancel;
+import io.omnipaxos.work.UserCommand.Expire;
+import io.omnipaxos.work.UserCommand.Retry;
+import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -125,7 +125,7 @@ final class DefaultDurableWork implements DurableWork {
 
 	/** If that can't be read, the caller gets the result of its command. */
 	private CompletableFuture<Boolean> isExpired(String id) {
-		return this.table.readLocal((works) -> works.isExpired(id, this.setup.clock.millis()) && works.isUpgraded())
+		return this.table.readLocal((works) -> works.isExpired(id, this.setup.clock.millis()))
 			.handle((expired, failure) -> Boolean.TRUE.equals(expired));
 	}
 

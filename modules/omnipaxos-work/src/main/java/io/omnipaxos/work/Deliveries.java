@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.NewerCommand.Send;
 import io.omnipaxos.work.Step.Kind;
-import io.omnipaxos.work.WorkCommand.Answer;
+import io.omnipaxos.work.UserCommand.Answer;
+import io.omnipaxos.work.UserCommand.Send;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 			.thenCompose((has) -> has ? CompletableFuture.completedFuture(true) : hasInOtherForm(id, name, json, type));
 	}
 
-	/** Returns whether a work has an answer as the previous release has written it. */
+	/** Returns whether a work has an answer as an older release has written it. */
 	private CompletableFuture<Boolean> hasInOtherForm(String id, String name, String json, Class<?> type) {
 		return this.calls
 			.readLocal((reports) -> reports.find(id)
@@ -133,9 +133,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 	CompletableFuture<Boolean> send(String id, String name, String json, String messageId) {
 		return this.calls.read((reports) -> {
 			Work work = reports.work(id);
-			if (!reports.table().isUpgraded()) {
-				throw new WorkRefusedException("The message was not sent. " + Waits.NOT_UPGRADED);
-			}
+
 			Step step = work.steps.get(name);
 			if (step != null && step.kind() == Kind.ANSWER && step.isWaiting()) {
 				throw new WorkRefusedException(OTHER_KIND.formatted(id, name, "await", "answer"));

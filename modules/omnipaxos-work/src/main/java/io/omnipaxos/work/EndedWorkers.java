@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.WorkCommand.Leave;
+import io.omnipaxos.work.WorkerCommand.Leave;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

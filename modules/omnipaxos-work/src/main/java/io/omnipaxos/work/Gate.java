@@ -63,7 +63,7 @@ final class Gate {
 		}
 		if (this.perSecond > 0 && !admitted.isEmpty()) {
 			this.recent += admitted.size();
-			at.later(Duration.ofSeconds(1), new NewerCommand.Refill(method, admitted.size()));
+			at.later(Duration.ofSeconds(1), new TimerCommand.Refill(method, admitted.size()));
 		}
 		return admitted;
 	}

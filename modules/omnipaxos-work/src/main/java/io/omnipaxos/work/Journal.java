@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.RunCommand.Begin;
+import io.omnipaxos.work.RunCommand.Store;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Unwind.Why;
-import io.omnipaxos.work.WorkCommand.Begin;
 import io.omnipaxos.work.WorkCommand.Next;
-import io.omnipaxos.work.WorkCommand.Store;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -204,10 +204,10 @@ final class Journal {
 			tell(current, storing(name, step));
 		}
 		catch (WorkRefusedException ex) {
-			if (!this.undoing || !isUpgraded(current)) {
+			if (!this.undoing) {
 				throw unstorable(current, name, ex);
 			}
-			tell(current, new NewerCommand.Undo(storing(name, step)));
+			tell(current, new RunCommand.Undo(storing(name, step)));
 		}
 		catch (IllegalArgumentException ex) {
 			throw unstorable(current, name, ex);
@@ -232,10 +232,6 @@ final class Journal {
 		}));
 		this.work.steps().compute(name, (same, before) -> step);
 		return step;
-	}
-
-	boolean isUpgraded(Branch current) {
-		return ask(current, () -> this.host.read(WorkTable::isUpgraded));
 	}
 
 	private static <R extends @Nullable Object> R ask(Branch current, Supplier<R> question) {

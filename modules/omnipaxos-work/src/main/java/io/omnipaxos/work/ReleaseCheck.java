@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.WorkCommand.Answer;
+import io.omnipaxos.work.UserCommand.Answer;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.omnipaxos.node.state.Command;
+import io.omnipaxos.work.RunCommand.Pause;
 import io.omnipaxos.work.Unwind.Why;
 import io.omnipaxos.work.WorkCommand.Next;
-import io.omnipaxos.work.WorkCommand.Pause;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.work.RunCommand.End;
+import io.omnipaxos.work.RunCommand.Mark;
+import io.omnipaxos.work.RunCommand.Pause;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Unwind.Why;
-import io.omnipaxos.work.WorkCommand.End;
-import io.omnipaxos.work.WorkCommand.Mark;
 import io.omnipaxos.work.WorkCommand.Next;
-import io.omnipaxos.work.WorkCommand.Pause;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

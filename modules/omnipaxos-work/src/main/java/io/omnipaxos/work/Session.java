@@ -25,11 +25,11 @@ import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.work.Unwind.Why;
-import io.omnipaxos.work.WorkCommand.Close;
-import io.omnipaxos.work.WorkCommand.Leave;
 import io.omnipaxos.work.WorkEvent.Assigned;
 import io.omnipaxos.work.WorkEvent.Ended;
 import io.omnipaxos.work.WorkEvent.WorkersChanged;
+import io.omnipaxos.work.WorkerCommand.Close;
+import io.omnipaxos.work.WorkerCommand.Leave;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,10 +90,9 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	/**
 	 * Takes part.
 	 * @param worker number that the cluster has given to this node
-	 * @param limitsSet whether the cluster has the limits of this node's methods
 	 */
 	Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Setup setup,
-			Results results, boolean limitsSet) {
+			Results results) {
 		this.table = table;
 		this.locks = locks;
 		this.lock = lock;
@@ -101,7 +100,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.results = results;
 		this.worker = worker;
 		this.runs = new RunQueue(setup, this::run, this::failed);
-		this.upkeep = new Upkeep(table, setup, worker, this.runs, limitsSet);
+		this.upkeep = new Upkeep(table, setup, worker, this.runs);
 		this.release = new ReleaseCheck(table, this, worker);
 		this.events = table.followEvents(WorkEvent.class, this.worker, this,
 				FollowOptions.DEFAULT.retrying().named("omnipaxos.work"));
@@ -214,9 +213,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	/** Called every second. Also tries again what was not possible. */
 	void tick(EndedWorkers ended) {
-		Map<Long, Worker> known = this.workers;
-		ended.removeRefusing(known);
-		this.upkeep.run(!known.isEmpty() && known.values().stream().allMatch(Worker::isUpgraded));
+		ended.removeRefusing(this.workers);
+		this.upkeep.run();
 		this.release.retry();
 		if (this.incomplete) {
 			this.incomplete = false;

@@ -173,7 +173,6 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return (this.text != null) ? this.text.length() : 0;
 	}
 
-	/** Only a {@link NewerCommand} stores the last two. */
 	enum Kind {
 
 		RUN("waits"), SLEEP("waits"), ANSWER("waits for an answer"), MESSAGE("waits for a message"),

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.NewerCommand.Limit;
-import io.omnipaxos.work.WorkCommand.Pause;
+import io.omnipaxos.work.RunCommand.Pause;
 import io.omnipaxos.work.WorkEvent.Assigned;
+import io.omnipaxos.work.WorkerCommand.Limit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,51 +34,35 @@ final class Upkeep {
 
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	private volatile boolean limitsSet;
-
-	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunQueue runs, boolean limitsSet) {
+	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunQueue runs) {
 		this.table = table;
 		this.setup = setup;
 		this.worker = worker;
 		this.runs = runs;
-		this.limitsSet = limitsSet;
+
 	}
 
-	/**
-	 * Sets the limits of the methods of this node.
-	 * @return future that is false if that has to wait for the upgrade of other nodes
-	 */
-	static CompletableFuture<Boolean> setLimits(Replicated<WorkTable> table, Setup setup) {
+	/** Sets the limits of the methods of this node. */
+	static CompletableFuture<Void> setLimits(Replicated<WorkTable> table, Setup setup) {
 		List<Limit> own = setup.methods.values().stream().map(BeanMethod::limit).toList();
-		return table.read((works) -> {
-			List<Limit> changed = own.stream().filter((limit) -> !limit.isSetIn(works)).toList();
-			return Map.entry(changed.isEmpty() || works.isUpgraded(), changed);
-		})
-			.thenCompose((found) -> !found.getKey() ? CompletableFuture.completedFuture(false)
-					: CompletableFuture
-						.allOf(found.getValue().stream().map(table::submit).toArray(CompletableFuture<?>[]::new))
-						.thenApply((all) -> true));
+		return table.read((works) -> own.stream().filter((limit) -> !limit.isSetIn(works)).toList())
+			.thenCompose((changed) -> CompletableFuture
+				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)));
 	}
 
-	/**
-	 * Does it, unless the previous turn is not over.
-	 * @param upgraded whether a {@link NewerCommand} may be submitted
-	 */
-	void run(boolean upgraded) {
+	/** Does it, unless the previous turn is not over. */
+	void run() {
 		if (!this.last.isDone()) {
 			return;
 		}
 		List<CompletableFuture<?>> tasks = new ArrayList<>();
-		if (!this.limitsSet && upgraded) {
-			tasks.add(setLimits(this.table, this.setup).thenAccept((set) -> this.limitsSet = set));
-		}
 		tasks.add(noticeCancellations());
 		tasks.add(share());
 		this.setup.runs.values()
 			.stream()
 			.flatMap((run) -> run.attempts.stream())
 			.takeWhile((attempt) -> tasks.size() < MAX_REPORTS)
-			.forEach((attempt) -> attempt.report(upgraded, (command) -> tasks.add(this.table.submit(command))));
+			.forEach((attempt) -> attempt.report((command) -> tasks.add(this.table.submit(command))));
 		this.last = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
 			.whenComplete((nothing, failure) -> {
 				if (failure != null) {

@@ -33,8 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Arguments, results and answers as JSON, as log entries are. The application's mapper
- * only writes what the default one can't, because the previous release reads everything
- * with the default one.
+ * only writes what the default one can't, because older releases read everything with the
+ * default one.
  */
 final class Values {
 
@@ -120,7 +120,7 @@ final class Values {
 
 	/**
 	 * Writes an argument or a result. If a number can't keep its class, it is written as
-	 * by the previous release, because a refusal comes after the step has run.
+	 * by older releases, because a refusal comes after the step has run.
 	 */
 	@Nullable String write(Type type, @Nullable Object value) {
 		try {

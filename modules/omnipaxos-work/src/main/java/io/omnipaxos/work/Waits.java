@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.omnipaxos.node.wire.ForeignText;
-import io.omnipaxos.work.NewerCommand.Call;
-import io.omnipaxos.work.NewerCommand.Drop;
-import io.omnipaxos.work.NewerCommand.Receive;
+import io.omnipaxos.work.RunCommand.Call;
+import io.omnipaxos.work.RunCommand.Drop;
+import io.omnipaxos.work.RunCommand.Receive;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Unwind.Why;
@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
  * The steps that leave their method until a time, a value or the end of a child has come.
  */
 record Waits(Journal journal) {
-
-	static final String NOT_UPGRADED = "This needs the present release of OmniPaxos on all nodes. Complete the upgrade";
 
 	private static final String UNREADABLE = "The message waits for a release that can read it. To replace it,"
 			+ " answer '%s' with another value. %s";
@@ -89,7 +87,7 @@ record Waits(Journal journal) {
 		if (known == null) {
 			this.journal.store(current, timer, Step.timer(time));
 		}
-		return known != null && known.isDone() && this.journal.isUpgraded(current);
+		return known != null && known.isDone();
 	}
 
 	private void drop(Branch current, String name, String json, IllegalArgumentException reason) {
@@ -125,7 +123,7 @@ record Waits(Journal journal) {
 	}
 
 	private @Nullable Step receive(Branch current, String name, Step waiting) {
-		beginNewer(current, name, waiting);
+		this.journal.begin(current, name, waiting.after(), null);
 		try {
 			this.journal.tell(current, new Receive(this.journal.storing(name, waiting)));
 		}
@@ -133,13 +131,6 @@ record Waits(Journal journal) {
 			throw Journal.unstorable(current, name, ex);
 		}
 		return this.journal.reload(current, name);
-	}
-
-	private void beginNewer(Branch current, String name, Step waiting) {
-		this.journal.begin(current, name, waiting.after(), null);
-		if (!this.journal.isUpgraded(current)) {
-			throw this.journal.postpone(current, null, NOT_UPGRADED);
-		}
 	}
 
 	/** Returns the result of a child once it is done. */
@@ -174,7 +165,7 @@ record Waits(Journal journal) {
 
 	private void start(Branch current, String name, Step waiting, BeanMethod method, Object argument) {
 		String json = method.argument(this.journal.values(), argument);
-		beginNewer(current, name, waiting);
+		this.journal.begin(current, name, waiting.after(), null);
 		this.journal.pace(current);
 		try {
 			this.journal.tell(current, new Call(this.journal.storing(name, waiting),

@@ -14,10 +14,8 @@ import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
 import io.omnipaxos.node.lock.internal.LockLoop.Tenure;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.WorkCommand.Join;
+import io.omnipaxos.work.WorkerCommand.Join;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -34,8 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @since 0.1.0
  */
 public final class WorkRunner {
-
-	private static final Logger logger = LoggerFactory.getLogger(WorkRunner.class);
 
 	private final OmniPaxosNode node;
 
@@ -196,7 +192,7 @@ public final class WorkRunner {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Boolean> limited = Upkeep.setLimits(this.table, this.setup);
+		CompletableFuture<Void> limited = Upkeep.setLimits(this.table, this.setup);
 		CompletableFuture<Long> joined = limited
 			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.methods.keySet()))));
 		tenure.await(joined);
@@ -206,12 +202,8 @@ public final class WorkRunner {
 			limited.cancel(false);
 			return;
 		}
-		if (!limited.join()) {
-			logger.warn("The limits of durable methods apply once all nodes have the present release of OmniPaxos");
-		}
 		this.ended.removePrevious(joined.join());
-		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results(),
-				limited.join());
+		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results());
 		try {
 			tenure.awaitEnd(() -> session.tick(this.ended));
 		}

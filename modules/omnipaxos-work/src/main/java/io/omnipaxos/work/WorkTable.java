@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkTable {
 
 	static final StateType<WorkTable> TYPE = StateType
-		.of(WorkTable.class, WorkCommand.class, NewerCommand.class, WorkRefusedException.class)
+		.of(WorkTable.class, WorkCommand.class, WorkRefusedException.class)
 		.publishing(WorkEvent.class)
 		.named("omnipaxos.work");
 
@@ -123,11 +123,6 @@ final class WorkTable {
 
 	History history() {
 		return this.history;
-	}
-
-	/** Returns whether a {@link NewerCommand} may be submitted. */
-	boolean isUpgraded() {
-		return this.workers.values().stream().allMatch(Worker::isUpgraded);
 	}
 
 	/** Returns a work that was not forgotten. */
@@ -328,7 +323,7 @@ final class WorkTable {
 		String next = work.next();
 		if (next != null) {
 			at.later(id, Duration.ofMillis(work.step(next).left(at.time().toEpochMilli())),
-					new WorkCommand.Wake(id, next));
+					new TimerCommand.Wake(id, next));
 		}
 		else {
 			at.cancelLater(id);
@@ -423,7 +418,7 @@ final class WorkTable {
 			forget(this.ended.element());
 		}
 		this.old = this.ended.size();
-		at.later(this.limits.kept(), new WorkCommand.Forget());
+		at.later(this.limits.kept(), new TimerCommand.Forget());
 	}
 
 	/** Forgets a work that has ended. */

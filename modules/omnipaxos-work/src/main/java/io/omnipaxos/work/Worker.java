@@ -16,8 +16,8 @@ import io.omnipaxos.core.model.NodeId;
  */
 record Worker(String lock, Set<String> methods, Set<String> works) {
 
-	/** The locks of the previous release begin with "work/" and a UUID. */
-	private static final String UPGRADED = "work/2/";
+	/** The previous release checks that all locks begin like this. */
+	private static final String PREFIX = "work/2/";
 
 	Worker(String lock, Set<String> methods) {
 		this(lock, methods, new HashSet<>());
@@ -25,19 +25,14 @@ record Worker(String lock, Set<String> methods, Set<String> works) {
 
 	/** Returns a name for the lock of a new worker on a node. */
 	static String newLock(NodeId node) {
-		return UPGRADED + node.value() + "/" + UUID.randomUUID();
+		return PREFIX + node.value() + "/" + UUID.randomUUID();
 	}
 
-	/** Returns its node, which the previous release does not tell. */
+	/** Returns its node, unless it has the stored lock of an older release. */
 	Optional<NodeId> node() {
 		String[] parts = this.lock.split("/", -1);
-		return (isUpgraded() && parts.length == 4) ? Optional.of(new NodeId(Long.parseLong(parts[2])))
+		return (this.lock.startsWith(PREFIX) && parts.length == 4) ? Optional.of(new NodeId(Long.parseLong(parts[2])))
 				: Optional.empty();
-	}
-
-	/** Returns whether its node can apply a {@link NewerCommand}. */
-	boolean isUpgraded() {
-		return this.lock.startsWith(UPGRADED);
 	}
 
 }

@@ -8,9 +8,9 @@
  * process has certainly ended. Whatever a run reports names its turn, and is ignored if
  * the work has got another one since.
  * <p>
- * Inside this package, a workflow is called a work. {@code WorkCommand} and
- * {@code NewerCommand} change the table. A {@code Session} runs what its node is given: a
- * {@code Run} calls the method, and its {@code Journal} decides whether a step may begin.
+ * Inside this package, a workflow is called a work. Each {@code WorkCommand} changes the
+ * table. A {@code Session} runs what its node is given: a {@code Run} calls the method,
+ * and its {@code Journal} decides whether a step may begin.
  */
 @NullMarked
 package io.omnipaxos.work;

@@ -7,11 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
-import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.work.WorkStatus.State;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -60,7 +58,7 @@ class DeliveryTests {
 		Map.of("set", "[\"b\",\"a\"]", "list", "[2,1]", "map", "{\"b\":2,\"a\":1}", "record",
 				"{\"tags\":[\"b\",\"a\"],\"sizes\":[2,1]}")
 			.forEach((name, json) -> answer(
-					cluster.state(0, WorkTable.TYPE).submit(new WorkCommand.Answer("previous", name, json))));
+					cluster.state(0, WorkTable.TYPE).submit(new UserCommand.Answer("previous", name, json))));
 
 		assertThat(answer(work.answer("previous", "set", Set.of("a", "b")))).isTrue();
 		assertThat(answer(work.answer("previous", "list", List.of(2L, 1L)))).isTrue();
@@ -132,7 +130,7 @@ class DeliveryTests {
 		String key = answer(table.read((works) -> works.work("overtaken").key));
 		String json = Values.DEFAULT.write(Size.LARGE);
 		String request = new Deliveries.Target("overtaken", key, "", true, null).requestId("answer", "box", json);
-		assertThat(answer(table.submit(request, new WorkCommand.Answer("overtaken", "box", json)))).isFalse();
+		assertThat(answer(table.submit(request, new UserCommand.Answer("overtaken", "box", json)))).isFalse();
 		answer(work.answer("overtaken", "go", true));
 		cluster.await("overtaken", "box");
 
@@ -193,23 +191,6 @@ class DeliveryTests {
 	void twoBranchesCannotShareTheirMessages() {
 		answer(cluster.work(0).start("shared", Desk::shared, "x"));
 		assertThat(cluster.await("shared", State.FAILED).reason()).startsWith("Two branches wait for messages");
-	}
-
-	/** Its node would stop applying commands. */
-	@Test
-	@Tag("full")
-	void messagesWaitWhileAWorkerHasThePreviousRelease() {
-		DurableWork work = cluster.work(0);
-		try (ClusterLock previous = cluster.joinPreviousRelease()) {
-			answer(work.start("upgrade", Desk::scans, 1));
-			assertThat(cluster.await("upgrade", State.WAITING).reason()).contains("Complete the upgrade");
-			assertThatExceptionOfType(CompletionException.class)
-				.isThrownBy(() -> answer(work.send("upgrade", "scan", 1, "a")))
-				.withCauseInstanceOf(WorkRefusedException.class);
-			assertThat(previous.isHeld()).isTrue();
-		}
-		cluster.await("upgrade", "scan");
-		assertThat(answer(work.send("upgrade", "scan", 1, "a"))).isTrue();
 	}
 
 	enum Size {

@@ -19,19 +19,19 @@ import java.util.function.Function;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
+import io.omnipaxos.work.RunCommand.End;
+import io.omnipaxos.work.RunCommand.Store;
+import io.omnipaxos.work.TimerCommand.Forget;
+import io.omnipaxos.work.TimerCommand.Wake;
 import io.omnipaxos.work.Trip.Change;
 import io.omnipaxos.work.Trip.Effect;
-import io.omnipaxos.work.WorkCommand.Cancel;
-import io.omnipaxos.work.WorkCommand.End;
-import io.omnipaxos.work.WorkCommand.Forget;
-import io.omnipaxos.work.WorkCommand.Join;
-import io.omnipaxos.work.WorkCommand.Leave;
+import io.omnipaxos.work.UserCommand.Cancel;
+import io.omnipaxos.work.UserCommand.Retry;
+import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkCommand.Next;
-import io.omnipaxos.work.WorkCommand.Retry;
-import io.omnipaxos.work.WorkCommand.Start;
-import io.omnipaxos.work.WorkCommand.Store;
-import io.omnipaxos.work.WorkCommand.Wake;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.WorkerCommand.Leave;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 

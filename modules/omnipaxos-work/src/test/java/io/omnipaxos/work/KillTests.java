@@ -19,15 +19,15 @@ import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.work.Orders.Order;
 import io.omnipaxos.work.Orders.Receipt;
+import io.omnipaxos.work.TimerCommand.Wake;
 import io.omnipaxos.work.Unwind.Why;
-import io.omnipaxos.work.WorkCommand.Answer;
-import io.omnipaxos.work.WorkCommand.Cancel;
-import io.omnipaxos.work.WorkCommand.Join;
-import io.omnipaxos.work.WorkCommand.Leave;
-import io.omnipaxos.work.WorkCommand.Retry;
-import io.omnipaxos.work.WorkCommand.Start;
-import io.omnipaxos.work.WorkCommand.Wake;
+import io.omnipaxos.work.UserCommand.Answer;
+import io.omnipaxos.work.UserCommand.Cancel;
+import io.omnipaxos.work.UserCommand.Retry;
+import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.WorkerCommand.Leave;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -454,7 +454,6 @@ class KillTests {
 		public <R extends @Nullable Object> R tell(Command<WorkTable, R> command) {
 			synchronized (KillTests.this) {
 				assertThat(command.toString()).as("it fits into one entry").hasSizeLessThan(MOST_IN_ONE_ENTRY);
-				assertThat(command).as("the previous release can apply it").isInstanceOf(WorkCommand.class);
 				int place = 2 * KillTests.this.told++;
 				die(place);
 				R answer = apply(command);

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +27,6 @@ import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
@@ -202,7 +200,7 @@ final class WorkCluster implements AutoCloseable {
 	/** Removes all workers, as a leader does that takes them for ended. */
 	void removeWorkers() {
 		look((table) -> List.copyOf(table.workers().keySet()))
-			.forEach((worker) -> answer(state(0, WorkTable.TYPE).submit(new WorkCommand.Leave(worker))));
+			.forEach((worker) -> answer(state(0, WorkTable.TYPE).submit(new WorkerCommand.Leave(worker))));
 	}
 
 	/** Returns how many nodes run works. */
@@ -254,16 +252,6 @@ final class WorkCluster implements AutoCloseable {
 
 	static ConditionFactory patiently() {
 		return Awaitility.await().pollInterval(Duration.ofMillis(20));
-	}
-
-	/**
-	 * Has a worker of the previous release take part, which has no methods. Returns its
-	 * lock.
-	 */
-	ClusterLock joinPreviousRelease() {
-		ClusterLock lock = answer(this.locks.get(0).lock("work/" + UUID.randomUUID()));
-		answer(state(0, WorkTable.TYPE).submit(new WorkCommand.Join(lock.name(), Set.of())));
-		return lock;
 	}
 
 	static <T> T answer(CompletableFuture<T> future) {

@@ -19,8 +19,8 @@ class LibraryStateRuntimeHints implements RuntimeHintsRegistrar {
 			"io.omnipaxos.spring.integration.MetadataTable", "io.omnipaxos.work.WorkTable");
 
 	/** Commands and events that are not nested in their state. */
-	private static final List<String> PARTS = List.of("io.omnipaxos.work.WorkCommand", "io.omnipaxos.work.NewerCommand",
-			"io.omnipaxos.work.WorkEvent");
+	private static final List<String> PARTS = List.of("io.omnipaxos.work.RunCommand", "io.omnipaxos.work.WorkerCommand",
+			"io.omnipaxos.work.UserCommand", "io.omnipaxos.work.TimerCommand", "io.omnipaxos.work.WorkEvent");
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

@@ -1,71 +1,66 @@
 package io.omnipaxos.work;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 import io.omnipaxos.node.state.Applied;
-import io.omnipaxos.node.state.Command;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Work.Message;
 import io.omnipaxos.work.Work.Parent;
 import io.omnipaxos.work.WorkCommand.Next;
-import io.omnipaxos.work.WorkCommand.Store;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands at which a node of the previous release stops. They are only submitted if
- * {@linkplain WorkTable#isUpgraded() no such node takes part}, and only where no
- * {@link WorkCommand} can do the same: until the first one, a cluster can go back.
+ * What a run reports. Each names its turn, and is ignored if the work has another one.
  */
-sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTable, R> {
+sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 
-	/** NullAway does not see from the type argument that a command may return nothing. */
-	@Override
-	@SuppressWarnings("NullAway")
-	@Nullable R applyTo(WorkTable table, Applied at);
-
-	/** Sets the limits of a method. Zero stands for none. */
-	record Limit(String method, int atOnce, int perSecond) implements NewerCommand<@Nullable Void> {
+	/**
+	 * A step begins, or the method, of a work whose node has gone before.
+	 *
+	 * @param starts how often it was started since, with this time
+	 */
+	record Begin(String id, long turn, String name, int starts) implements RunCommand<Next> {
 
 		@Override
-		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			Gate gate = table.gates().computeIfAbsent(this.method, (first) -> new Gate());
-			table.workers()
-				.values()
-				.stream()
-				.flatMap((worker) -> worker.works().stream())
-				.filter((id) -> table.work(id).method.equals(this.method))
-				.forEach(gate.running::add);
-			gate.atOnce = this.atOnce;
-			gate.perSecond = this.perSecond;
-			table.admit(this.method, at);
-			if (this.atOnce == 0 && this.perSecond == 0) {
-				table.gates().remove(this.method);
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
 			}
-			return null;
-		}
-
-		boolean isSetIn(WorkTable table) {
-			Gate gate = table.gates().getOrDefault(this.method, new Gate());
-			return gate.atOnce == this.atOnce && gate.perSecond == this.perSecond;
+			if (work.starts != null) {
+				work.ended(Work.METHOD);
+				work.starts.put(this.name, this.starts);
+			}
+			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
 		}
 
 	}
 
-	/** A second has passed since so many works of a method were admitted. */
-	record Refill(String method, int works) implements NewerCommand<@Nullable Void> {
+	/**
+	 * A step has ended, or waits.
+	 *
+	 * @param code checksum of the class that runs the work
+	 */
+	record Store(String id, long turn, long code, String name, Step step) implements RunCommand<Next> {
 
 		@Override
-		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			Gate gate = table.gates().get(this.method);
-			if (gate != null) {
-				gate.recent = Math.max(0, gate.recent - this.works);
-				table.admit(this.method, at);
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
 			}
-			return null;
+			work.runBy(this.code);
+			Step known = work.steps.get(this.name);
+			// An answer may have come in the meantime.
+			if (known == null || known.phase() != Phase.DONE || known.kind() != this.step.kind()) {
+				table.put(work, this.name, this.step.at(at.time().toEpochMilli()));
+			}
+			table.stepEnded(this.id, work, this.name);
+			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
 		}
 
 	}
@@ -76,7 +71,7 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 	 *
 	 * @param child id of the child
 	 */
-	record Call(Store step, String child, String method, String argument) implements NewerCommand<Next> {
+	record Call(Store step, String child, String method, String argument) implements RunCommand<Next> {
 
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
@@ -125,62 +120,14 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 				Children.tell(table, link, work, this.child, at);
 			}
 			else if (known.state == State.FAILED) {
-				new WorkCommand.Retry(this.child).applyTo(table, at);
+				new UserCommand.Retry(this.child).applyTo(table, at);
 			}
-		}
-
-	}
-
-	/**
-	 * Sends a message, unless the work has got it. Answers whether it can still take it.
-	 *
-	 * @param key is the same for a repetition
-	 */
-	record Send(String id, String name, String json, String key) implements NewerCommand<Boolean> {
-
-		@Override
-		public Boolean applyTo(WorkTable table, Applied at) {
-			Work work = table.work(this.id);
-			if (work.messageKeys != null && work.messageKeys.contains(this.key)) {
-				return true;
-			}
-			if (work.hasEnded() || work.cancelling) {
-				return false;
-			}
-			deliver(table, work, at);
-			if (work.messageKeys == null) {
-				work.messageKeys = new TreeSet<>();
-			}
-			work.messageKeys.add(this.key);
-			table.grow(work, this.key.length());
-			return true;
-		}
-
-		private void deliver(WorkTable table, Work work, Applied at) {
-			long now = at.time().toEpochMilli();
-			String waiting = work.waiting()
-				.filter((step) -> step.getValue().kind() == Kind.MESSAGE && now < step.getValue().end()
-						&& Names.ofMessage(step.getKey()).equals(this.name))
-				.map((step) -> step.getKey())
-				.findFirst()
-				.orElse(null);
-			if (waiting != null) {
-				table.wake(this.id, work, waiting, work.step(waiting).ended(Phase.DONE, this.json, now), at);
-				return;
-			}
-			Message message = new Message(this.name, this.json);
-			table.check(work.length + message.length());
-			if (work.inbox == null) {
-				work.inbox = new ArrayList<>();
-			}
-			work.inbox.add(message);
-			table.grow(work, message.length());
 		}
 
 	}
 
 	/** Has a step take the next message of its name, or wait for one. */
-	record Receive(Store step) implements NewerCommand<Next> {
+	record Receive(Store step) implements RunCommand<Next> {
 
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
@@ -206,7 +153,7 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 	 * Drops an answer that the method can't read, unless it was replaced meanwhile. Its
 	 * wait has timed out then.
 	 */
-	record Drop(String id, long turn, String name, String json) implements NewerCommand<Next> {
+	record Drop(String id, long turn, String name, String json) implements RunCommand<Next> {
 
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
@@ -227,7 +174,7 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 	}
 
 	/** Stores a step that undoes a work which has no room for it. */
-	record Undo(Store step) implements NewerCommand<Next> {
+	record Undo(Store step) implements RunCommand<Next> {
 
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
@@ -243,7 +190,7 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 	}
 
 	/** A step has been running for too long. */
-	record Overdue(String id, long turn, String name) implements NewerCommand<@Nullable Void> {
+	record Overdue(String id, long turn, String name) implements RunCommand<@Nullable Void> {
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
@@ -255,15 +202,72 @@ sealed interface NewerCommand<R extends @Nullable Object> extends Command<WorkTa
 
 	}
 
-	/** Forgets a work if it has expired, so that its id can be used again. */
-	record Expire(String id) implements NewerCommand<@Nullable Void> {
+	/**
+	 * A run ends before the work does.
+	 *
+	 * @param again whether another worker is to continue at once
+	 * @param undoing whether it was undoing the work
+	 */
+	record Pause(String id, long turn, boolean again, boolean undoing) implements RunCommand<Next> {
 
 		@Override
-		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			if (table.isExpired(this.id, at.time().toEpochMilli())) {
-				table.forget(this.id);
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
 			}
-			return null;
+			if (work.cancelling && !this.undoing) {
+				return Next.CANCEL;
+			}
+			work.starts = null;
+			table.schedule(this.id, work, at);
+			if (this.again || work.woken) {
+				table.run(this.id, work, at);
+			}
+			else {
+				table.pause(this.id, work, at);
+			}
+			return Next.STOP;
+		}
+
+	}
+
+	/** Names steps at which a work fails: in parts, as there may be thousands. */
+	record Mark(String id, long turn, Set<String> steps) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			work.failedSteps.addAll(this.steps);
+			return Next.CONTINUE;
+		}
+
+	}
+
+	/**
+	 * A work has ended, or needs an operator.
+	 *
+	 * @param undoing whether the run was undoing it
+	 * @param outcome its result as JSON, or why it failed
+	 */
+	record End(String id, long turn, boolean undoing, State state,
+			@Nullable String outcome) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			if (work.cancelling && !this.undoing) {
+				return Next.CANCEL;
+			}
+			table.check(this.outcome);
+			table.end(this.id, work, this.state, this.outcome, at);
+			return Next.STOP;
 		}
 
 	}

@@ -1,0 +1,55 @@
+package io.omnipaxos.work;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.work.Step.Phase;
+import org.jspecify.annotations.Nullable;
+
+/** What is applied when its time has come. */
+sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R> {
+
+	/** The time of a step has come. */
+	record Wake(String id, String name) implements TimerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Work work = table.works().get(this.id);
+			Step step = (work != null) ? work.steps.get(this.name) : null;
+			if (work != null && step != null && step.phase() == Phase.WAITING) {
+				long now = at.time().toEpochMilli();
+				// Steps that failed together are run again together.
+				work.steps.replaceAll((name, other) -> (other.phase() == Phase.WAITING && other.end() <= now)
+						? other.due(now) : other);
+				table.wake(this.id, work, this.name, step.due(now), at);
+			}
+			return null;
+		}
+
+	}
+
+	/** A second has passed since so many works of a method were admitted. */
+	record Refill(String method, int works) implements TimerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Gate gate = table.gates().get(this.method);
+			if (gate != null) {
+				gate.recent = Math.max(0, gate.recent - this.works);
+				table.admit(this.method, at);
+			}
+			return null;
+		}
+
+	}
+
+	/** Works that ended long ago are forgotten. */
+	record Forget() implements TimerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			table.forget(at);
+			return null;
+		}
+
+	}
+
+}

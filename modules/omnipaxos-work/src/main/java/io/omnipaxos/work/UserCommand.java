@@ -1,0 +1,172 @@
+package io.omnipaxos.work;
+
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.TreeSet;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.Work.Message;
+import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/** What applications and operators ask of a work. */
+sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> {
+
+	/** Starts a work. Answers whether there was none with this id. */
+	record Start(String id, String method, String argument,
+			@Nullable Map<String, String> trace) implements UserCommand<Boolean> {
+
+		@Override
+		public Boolean applyTo(WorkTable table, Applied at) {
+			Work known = table.works().get(this.id);
+			if (known == null) {
+				table.check(this.argument);
+				table.checkRoom();
+				table.add(this.id, Work.of(this.method, this.argument, this.trace, at), at);
+				return true;
+			}
+			checkMethod(known);
+			return false;
+		}
+
+		void checkMethod(Work known) {
+			if (!known.method.equals(this.method)) {
+				throw new WorkRefusedException("There is a workflow '%s' already, of %s, and not of %s"
+					.formatted(this.id, known.method, this.method));
+			}
+		}
+
+	}
+
+	/** Forgets a work if it has expired, so that its id can be used again. */
+	record Expire(String id) implements UserCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			if (table.isExpired(this.id, at.time().toEpochMilli())) {
+				table.forget(this.id);
+			}
+			return null;
+		}
+
+	}
+
+	/** Answers a work; tells whether this is the answer that it has. */
+	record Answer(String id, String name, String json) implements UserCommand<Boolean> {
+
+		@Override
+		public Boolean applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id);
+			if (work.hasEnded()) {
+				throw new WorkRefusedException("The workflow '%s' has ended".formatted(this.id));
+			}
+			Step step = work.steps.get(this.name);
+			if (step != null && !step.takesAnswers()) {
+				throw new WorkRefusedException(
+						"'%s' is a step of the workflow '%s', and no answer".formatted(this.name, this.id));
+			}
+			if (step != null && step.phase() == Phase.DONE && !work.isUnreadable(this.name)) {
+				return this.json.equals(step.text());
+			}
+			long now = at.time().toEpochMilli();
+			table.wake(this.id, work, this.name, new Step((step != null) ? step.kind() : Kind.ANSWER, Phase.DONE,
+					(step != null) ? step.after() : null, this.json, 0, now, 0), at);
+			work.steps.computeIfPresent(Work.METHOD, (method, waiting) -> waiting.due(now));
+			return true;
+		}
+
+	}
+
+	/**
+	 * Sends a message, unless the work has got it. Answers whether it can still take it.
+	 *
+	 * @param key is the same for a repetition
+	 */
+	record Send(String id, String name, String json, String key) implements UserCommand<Boolean> {
+
+		@Override
+		public Boolean applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id);
+			if (work.messageKeys != null && work.messageKeys.contains(this.key)) {
+				return true;
+			}
+			if (work.hasEnded() || work.cancelling) {
+				return false;
+			}
+			deliver(table, work, at);
+			if (work.messageKeys == null) {
+				work.messageKeys = new TreeSet<>();
+			}
+			work.messageKeys.add(this.key);
+			table.grow(work, this.key.length());
+			return true;
+		}
+
+		private void deliver(WorkTable table, Work work, Applied at) {
+			long now = at.time().toEpochMilli();
+			String waiting = work.waiting()
+				.filter((step) -> step.getValue().kind() == Kind.MESSAGE && now < step.getValue().end()
+						&& Names.ofMessage(step.getKey()).equals(this.name))
+				.map((step) -> step.getKey())
+				.findFirst()
+				.orElse(null);
+			if (waiting != null) {
+				table.wake(this.id, work, waiting, work.step(waiting).ended(Phase.DONE, this.json, now), at);
+				return;
+			}
+			Message message = new Message(this.name, this.json);
+			table.check(work.length + message.length());
+			if (work.inbox == null) {
+				work.inbox = new ArrayList<>();
+			}
+			work.inbox.add(message);
+			table.grow(work, message.length());
+		}
+
+	}
+
+	/** Has a work continue now. */
+	record Retry(String id) implements UserCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id);
+			if (work.hasEnded()) {
+				throw new WorkRefusedException("The workflow '%s' has ended".formatted(this.id));
+			}
+			if (work.state == State.RUNNING) {
+				return null;
+			}
+			if (!work.cancelling) {
+				table.forgetFailed(work);
+			}
+			long now = at.time().toEpochMilli();
+			// An operator may have found that another way is right.
+			work.steps.replaceAll((name, step) -> (step.kind() == Kind.RUN && step.phase() == Phase.WAITING)
+					? step.due(now) : step.unordered());
+			work.outcome = null;
+			table.schedule(this.id, work, at);
+			table.run(this.id, work, at);
+			return null;
+		}
+
+	}
+
+	/** Has a work undone. */
+	record Cancel(String id) implements UserCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id);
+			if (work.state == State.DONE) {
+				throw new WorkRefusedException("The workflow '%s' is done".formatted(this.id));
+			}
+			Children.cancel(table, this.id, at);
+			return null;
+		}
+
+	}
+
+}
