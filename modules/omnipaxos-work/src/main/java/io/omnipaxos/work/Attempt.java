@@ -64,6 +64,9 @@ final class Attempt {
 
 	private boolean over;
 
+	/** The stored step if this attempt has failed, and another one follows. */
+	private @Nullable Step pause;
+
 	/** The step was interrupted, and its result will not be used. */
 	private volatile boolean abandoned;
 
@@ -95,10 +98,22 @@ final class Attempt {
 		if (known != null && known.phase() == Phase.FAILED && !journal.undoing) {
 			throw new StepFailedException(name, String.valueOf(known.text()));
 		}
-		if (known != null && known.isWaiting()) {
-			throw Journal.pause(current, name);
+		while (true) {
+			if (known != null && known.isWaiting()) {
+				known = journal.waiting.await(current, name, known);
+			}
+			Attempt attempt = begin(journal, current, name, options, Step.running(after, known), known);
+			Object result = attempt.run(type, step);
+			known = attempt.pause;
+			if (known == null) {
+				return result;
+			}
 		}
-		journal.begin(current, name, after, known);
+	}
+
+	private static Attempt begin(Journal journal, Branch current, String name, Options options, Step running,
+			@Nullable Step known) {
+		journal.begin(current, name, running.after(), known);
 		Setup setup = journal.host.setup();
 		current.check(setup.tracing.refusal(name));
 		current.check((options.transactional() && setup.transactions == null)
@@ -107,7 +122,7 @@ final class Attempt {
 		journal.pace(current);
 		journal.countStart(current, name);
 		journal.confirm(current);
-		return new Attempt(journal, current, name, options, Step.running(after, known)).run(type, step);
+		return new Attempt(journal, current, name, options, running);
 	}
 
 	/** Runs the step, and stores what has become of it. */
@@ -121,7 +136,8 @@ final class Attempt {
 			throw Journal.unstorable(this.branch, this.name, Objects.requireNonNull(ex.getCause()));
 		}
 		catch (Throwable ex) {
-			throw failed(ex);
+			this.pause = failed(ex);
+			return null;
 		}
 		store(Phase.DONE, json, this.running.attempts());
 		Object original = (json != null) ? this.unreadable.get(json) : null;
@@ -236,8 +252,11 @@ final class Attempt {
 			.join();
 	}
 
-	/** Leaves the run, unless this was the last attempt. */
-	private StepFailedException failed(Throwable thrown) {
+	/**
+	 * Stores a failure, and returns the step that waits for its next attempt.
+	 * @throws StepFailedException if this was the last attempt
+	 */
+	private Step failed(Throwable thrown) {
 		if (this.branch.left != null) {
 			throw this.branch.left;
 		}
@@ -251,12 +270,12 @@ final class Attempt {
 		logger.warn("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
 				this.journal.work.label(), attempt, ForeignText.of(failure.reason()), isNew(failure) ? thrown : null);
 		if (!this.options.isLast(attempt, thrown)) {
-			this.journal.store(this.branch, this.name,
-					Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses()));
-			throw Journal.pause(this.branch, this.name);
+			Step waiting = Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses());
+			this.journal.store(this.branch, this.name, waiting);
+			return waiting;
 		}
 		store(Phase.FAILED, failure.text(), attempt);
-		return new StepFailedException(this.name, failure.text());
+		throw new StepFailedException(this.name, failure.text());
 	}
 
 	/**

@@ -66,6 +66,13 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 			.orElseGet(() -> new Limit(this.name, 0, 0));
 	}
 
+	/** Returns whether its works undo themselves after a failure. */
+	boolean isUndoneBy(Failure failure) {
+		return annotation(this.type, this.method).stream()
+			.flatMap((durable) -> Arrays.stream(durable.undoOn()))
+			.anyMatch((thrown) -> failure.classes().contains(thrown.getName()));
+	}
+
 	private static String name(Class<?> type, Method method) {
 		String name = annotation(type, method).map(Durable::name).orElse("");
 		if (!name.isEmpty()) {

@@ -14,6 +14,15 @@ final class Branch {
 	/** Set when the branch has to end. The method may have caught it. */
 	@Nullable Unwind left;
 
+	/**
+	 * It was left by {@link Steps#all}, which has thrown the exception of a branch
+	 * although others wait, and it has called no step since.
+	 */
+	boolean failing;
+
+	/** It can wait on its thread without keeping other branches from beginning. */
+	boolean ownsThread;
+
 	/** Name of the step that is running. */
 	@Nullable String step;
 
@@ -41,6 +50,13 @@ final class Branch {
 	boolean isConcurrentWith(Branch other) {
 		return lineage().anyMatch((own) -> own.fork != null
 				&& other.lineage().anyMatch((one) -> own.fork.equals(one.fork) && !one.equals(own)));
+	}
+
+	/**
+	 * Returns whether what it has thrown is a failure, and not the result of leaving it.
+	 */
+	boolean hasFailedIfThrown() {
+		return this.left == null || this.failing;
 	}
 
 	/** Ends the run if something is wrong. */

@@ -51,4 +51,15 @@ public @interface Durable {
 	 */
 	int perSecond() default 0;
 
+	/**
+	 * Exceptions after which a workflow undoes itself, as a saga does. If the method
+	 * throws one of these, a subclass, or an exception that is caused by one, the
+	 * workflow is {@linkplain DurableWork#cancel cancelled}: its {@link Steps#onCancel}
+	 * steps run, and its status names the failure. {@link StepFailedException} stands for
+	 * any step or child that has failed permanently.
+	 * <p>
+	 * After other exceptions, the workflow has failed, and waits for an operator.
+	 */
+	Class<? extends Throwable>[] undoOn() default {};
+
 }

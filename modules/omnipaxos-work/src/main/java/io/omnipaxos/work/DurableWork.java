@@ -67,7 +67,8 @@ public interface DurableWork {
 	 * @param messageId tells a repetition of this call, which has the same result, from
 	 * another message
 	 * @return future of whether the message was stored. It is false if the workflow has
-	 * ended, is being undone, or waits for another type
+	 * ended, is being undone, or waits for another type. If the workflow ends without
+	 * taking a stored message, its status and a warning in the log say so
 	 */
 	default CompletableFuture<Boolean> send(String id, String name, Object value, String messageId) {
 		throw unsupported();
@@ -82,8 +83,8 @@ public interface DurableWork {
 	<R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type);
 
 	/**
-	 * Retries a workflow that failed, with all its failed steps, or one that waits for
-	 * its next attempt. Nothing happens if it runs or has ended.
+	 * Retries a workflow that failed or has a failed branch, with all its failed steps,
+	 * or one that waits for its next attempt. Nothing happens if it runs or has ended.
 	 */
 	CompletableFuture<Void> retry(String id);
 

@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
+import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Unwind.Why;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +34,28 @@ final class Fork {
 	/** How many more may begin. One that waits keeps its place. */
 	private int places;
 
+	/** Threads that still work for this call, including the caller's. */
+	private final AtomicInteger threads = new AtomicInteger(1);
+
+	/**
+	 * The options for steps that were set for this call, and that no step has used yet.
+	 */
+	private final List<Setting> unused;
+
 	Fork(Journal journal, Options options) {
 		this.journal = journal;
 		this.parent = journal.current("steps.all");
 		this.places = options.atOnce();
+		this.unused = journal.options.all(options);
 		this.pace = (options.perSecond() > 0) ? new Pace(options.perSecond()) : null;
 	}
 
 	Branch parent() {
 		return this.parent;
+	}
+
+	List<Setting> unused() {
+		return this.unused;
 	}
 
 	/** Waits until a step of one of the branches may begin. */
@@ -62,40 +78,88 @@ final class Fork {
 		}
 		this.parent.last = Way.place(this.parent.last, "end");
 		runAll();
-		this.tasks.stream()
+		Unwind left = this.tasks.stream()
 			.map((task) -> task.branch().left)
 			.filter(Objects::nonNull)
 			.min(Comparator.comparing(Unwind::why))
-			.ifPresent((left) -> {
-				throw this.parent.leave(left.why(), String.valueOf(left.getMessage()));
-			});
-		return join(results);
+			.orElse(null);
+		if (left == null) {
+			return join(results);
+		}
+		Unwind leaving = this.parent.leave(left.why(), String.valueOf(left.getMessage()));
+		if (left.why() == Why.PAUSED) {
+			throwFailure(results);
+		}
+		throw leaving;
+	}
+
+	/**
+	 * Throws the exception of a branch already while others wait, to see whether the
+	 * method fails with it. A method that catches it is left at its next step.
+	 */
+	private <R extends @Nullable Object> void throwFailure(List<CompletableFuture<R>> results) {
+		List<CompletableFuture<R>> failed = IntStream.range(0, results.size())
+			.filter((index) -> this.tasks.get(index).branch().hasFailedIfThrown())
+			.mapToObj(results::get)
+			.filter(CompletableFuture::isCompletedExceptionally)
+			.toList();
+		this.parent.failing = !failed.isEmpty();
+		join(failed);
 	}
 
 	private void runAll() {
-		List<CompletableFuture<Void>> threads = new ArrayList<>();
+		List<CompletableFuture<Void>> started = new ArrayList<>();
 		for (Task task = next(null); task != null; task = next(null)) {
-			Task first = task;
-			CompletableFuture<Void> thread = this.journal.host.setup().threads.startBranch(this.journal.branchThreads,
-					() -> runFrom(first));
+			CompletableFuture<Void> thread = startThread(task);
 			if (thread != null) {
-				threads.add(thread);
+				started.add(thread);
 			}
 			else {
-				runFrom(first);
+				runFrom(task, false);
 				this.journal.use(this.parent);
 			}
 			if (this.pace != null) {
 				this.pace.awaitDemand();
 			}
 		}
-		threads.forEach(CompletableFuture::join);
+		threadEnds();
+		started.forEach(CompletableFuture::join);
 	}
 
-	private void runFrom(Task first) {
+	private @Nullable CompletableFuture<Void> startThread(Task first) {
+		this.threads.incrementAndGet();
+		this.journal.waiting.threadBegins();
+		CompletableFuture<Void> thread = this.journal.host.setup().threads.startBranch(this.journal.branchThreads,
+				() -> {
+					try {
+						runFrom(first, true);
+					}
+					finally {
+						threadEnds();
+					}
+				});
+		if (thread == null) {
+			threadEnds();
+		}
+		return thread;
+	}
+
+	/** After the last thread, the caller continues, so the run is not idle in between. */
+	private void threadEnds() {
+		if (this.threads.decrementAndGet() > 0) {
+			this.journal.waiting.threadIdles();
+		}
+	}
+
+	private void runFrom(Task first, boolean ownsThread) {
 		for (Task task = first; task != null; task = next(task.branch())) {
+			task.branch().ownsThread = ownsThread;
+			this.journal.waiting.branchBegins();
 			this.journal.use(task.branch());
 			task.work().run();
+			if (task.branch().left != null) {
+				this.journal.waiting.branchWasLeft();
+			}
 		}
 	}
 

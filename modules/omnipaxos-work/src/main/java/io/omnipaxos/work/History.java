@@ -6,17 +6,38 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The steps of the works that have ended last, without their results. They are no part of
- * the state, so a node only has those whose end it has applied.
+ * The steps of the works that have ended last, without their results, and the messages
+ * that they have not read. They are no part of the state, so a node only has those whose
+ * end it has applied.
  */
 final class History {
 
 	private static final int MAX_STEPS = 50_000;
 
+	private static final int MAX_WORKS_WITH_UNREAD = 10_000;
+
 	/** By the keys of the works, the oldest first. */
 	private final Map<String, Map<String, Step>> works = new LinkedHashMap<>();
 
+	/** How many messages of each name were left, in the same order. */
+	private final Map<String, Map<String, Long>> unread = new LinkedHashMap<>();
+
 	private int steps;
+
+	/** Notes the messages that a work has left at its end. */
+	void addUnread(Work work) {
+		Map<String, Long> left = work.unread();
+		if (!left.isEmpty()) {
+			this.unread.put(work.key, left);
+		}
+		if (this.unread.size() > MAX_WORKS_WITH_UNREAD) {
+			this.unread.remove(this.unread.keySet().iterator().next());
+		}
+	}
+
+	Map<String, Long> unread(String key) {
+		return this.unread.getOrDefault(key, Map.of());
+	}
 
 	void add(Work work) {
 		if (work.steps.isEmpty()) {

@@ -27,6 +27,16 @@ interface Host {
 	 */
 	<R extends @Nullable Object> R read(Function<WorkTable, R> query);
 
+	/** Runs a query that sees at least the commands of this node. */
+	default <R extends @Nullable Object> R readLocal(Function<WorkTable, R> query) {
+		return read(query);
+	}
+
+	/** Returns whether other works wait for a thread of this node. */
+	default boolean hasQueuedRuns() {
+		return false;
+	}
+
 	/** The method has come to an answer or a message. */
 	default void awaits(String method, String name, Type type) {
 		setup().types.remember(method, name, type);

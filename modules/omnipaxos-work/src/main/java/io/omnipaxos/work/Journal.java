@@ -50,6 +50,10 @@ final class Journal {
 
 	final ExecutorService branchThreads;
 
+	final WaitingBranches waiting = new WaitingBranches(this);
+
+	final OptionCheck options = new OptionCheck();
+
 	/** The steps that are running. */
 	final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
 
@@ -107,6 +111,7 @@ final class Journal {
 			throw new IllegalStateException(wrong);
 		}
 		if (current.left != null) {
+			current.failing = false;
 			throw current.left;
 		}
 		if (current.step != null) {

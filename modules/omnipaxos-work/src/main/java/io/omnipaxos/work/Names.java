@@ -25,6 +25,12 @@ final class Names {
 	/** Begins the names of what the library stores among the steps. */
 	private static final String INTERNAL = "omnipaxos:";
 
+	/** Name of the {@link Step#failedBranch}. */
+	static final String FAILED_BRANCH = INTERNAL + "failed branch";
+
+	/** Name of the {@link Step#causeOfUndo}. */
+	static final String CAUSE_OF_UNDO = INTERNAL + "cause of undo";
+
 	private final Map<String, Kind> steps = new LinkedHashMap<>();
 
 	private final Map<String, Compensation> compensations = new LinkedHashMap<>();
@@ -34,6 +40,17 @@ final class Names {
 
 	/** The branch that has waited for each name last. */
 	private final Map<String, Branch> receivers = new HashMap<>();
+
+	/** What {@link Steps#added} has returned for each name. */
+	private final Map<String, Boolean> decisions = new HashMap<>();
+
+	synchronized @Nullable Boolean decision(String change) {
+		return this.decisions.get(change);
+	}
+
+	synchronized void decide(String change, boolean applies) {
+		this.decisions.put(change, applies);
+	}
 
 	/** Adds a step, and returns what is wrong with its name, or {@code null}. */
 	synchronized @Nullable String add(String name, Kind kind) {
@@ -102,6 +119,11 @@ final class Names {
 		return internal("added " + change);
 	}
 
+	/** Returns the name of the decision that a work was past the place of a change. */
+	static String ofPassed(String change) {
+		return internal("passed " + change);
+	}
+
 	/** Returns the name of an answer that only wakes a work for a new release. */
 	static String ofWakeUp(long index) {
 		return internal("release " + index);
@@ -162,8 +184,7 @@ final class Names {
 	}
 
 	static String addedInBranch(String name) {
-		return "steps.added(\"%s\") was called in a branch. Call it before steps.all, and use its result there"
-			.formatted(name);
+		return "steps.added(\"%s\") was first called in a branch. Call it before steps.all".formatted(name);
 	}
 
 	/** A step for a cancelled work. */

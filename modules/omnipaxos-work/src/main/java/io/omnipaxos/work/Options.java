@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.Backoff;
+import io.omnipaxos.work.OptionCheck.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,27 +16,29 @@ import org.jspecify.annotations.Nullable;
  * @param fatal exceptions after which it is not run again
  * @param atOnce how many branches are in progress at most
  * @param perSecond how many steps of branches begin in a second, or zero for any number
+ * @param settings the calls that have set these
  */
 record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pauses, @Nullable Duration timeout,
-		boolean transactional, int atOnce, int perSecond) {
+		boolean transactional, int atOnce, int perSecond, List<Setting> settings) {
 
 	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false,
-			Integer.MAX_VALUE, 0);
+			Integer.MAX_VALUE, 0, List.of());
 
 	/** Longer times would overflow. */
 	static final Duration LONGEST = Duration.ofDays(36_500);
 
 	Options withAttempts(int most) {
 		check(most > 0, "A step can't have %s attempts".formatted(most));
-		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce,
-				this.perSecond);
+		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, this.perSecond,
+				and("attempts", false));
 	}
 
 	Options withFatal(Class<? extends Throwable> type) {
-		return new Options(this.attempts,
-				Stream.<Class<? extends Throwable>>concat(this.fatal.stream(), Stream.of(Objects.requireNonNull(type)))
-					.toList(),
-				this.pauses, this.timeout, this.transactional, this.atOnce, this.perSecond);
+		List<Class<? extends Throwable>> more = Stream
+			.<Class<? extends Throwable>>concat(this.fatal.stream(), Stream.of(Objects.requireNonNull(type)))
+			.toList();
+		return new Options(this.attempts, more, this.pauses, this.timeout, this.transactional, this.atOnce,
+				this.perSecond, and("failOn", false));
 	}
 
 	Options withPauses(Duration first, Duration longest) {
@@ -43,28 +46,34 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 				"Pauses can't grow from %s to %s. They take a millisecond to a hundred years".formatted(first,
 						longest));
 		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional,
-				this.atOnce, this.perSecond);
+				this.atOnce, this.perSecond, and("pauses", false));
 	}
 
 	Options withTimeout(Duration limit) {
 		check(isUsable(limit), "A timeout takes a millisecond to a hundred years, and not " + limit);
 		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.atOnce,
-				this.perSecond);
+				this.perSecond, and("timeout", false));
 	}
 
 	Options inTransaction() {
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.atOnce, this.perSecond);
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.atOnce, this.perSecond,
+				and("inTransaction", false));
 	}
 
 	Options withAtOnce(int most) {
 		check(most > 0, "At least one branch has to run at once, and not " + most);
 		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, most,
-				this.perSecond);
+				this.perSecond, and("atOnce", true));
 	}
 
 	Options withPerSecond(int most) {
 		check(most > 0, "At least one step has to begin in a second, and not " + most);
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, most);
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, most,
+				and("perSecond", true));
+	}
+
+	private List<Setting> and(String option, boolean forBranches) {
+		return Stream.concat(this.settings.stream(), Stream.of(new Setting(option, forBranches))).toList();
 	}
 
 	/** Returns whether a step has failed for the last time. */

@@ -121,6 +121,12 @@ record Reports(WorkTable table, long now) {
 					"has been running for more than %s minutes, and has no timeout"
 						.formatted(Attempt.OVERDUE.toMinutes()));
 		}
+		Step branch = work.steps.get(Names.FAILED_BRANCH);
+		if (this.table.stuck().contains(id) && branch != null && branch.isWaiting()) {
+			return new WorkStatus(id, work.method, State.STUCK, work.failedSteps.stream().findFirst().orElse(null),
+					since,
+					"a branch has failed, and the others still wait. Retry or cancel the workflow: " + branch.text());
+		}
 		List<Map.Entry<String, Step>> current = current(work);
 		return new WorkStatus(id, work.method, work.state, current.isEmpty() ? null : name(current.get(0)), since,
 				reason(id, work, current));
@@ -128,8 +134,13 @@ record Reports(WorkTable table, long now) {
 
 	private @Nullable String reason(String id, Work work, List<Map.Entry<String, Step>> current) {
 		Gate gate = this.table.gates().get(work.method);
+		Map<String, Long> unread = work.hasEnded() ? this.table.history().unread(work.key) : Map.of();
 		if (work.state == State.FAILED || work.state == State.CANCELLED) {
-			return Failure.parse(String.valueOf(work.outcome)).reason();
+			return Failure.parse(String.valueOf(work.outcome)).reason()
+					+ (unread.isEmpty() ? "" : "; " + describeUnread(unread));
+		}
+		if (!unread.isEmpty()) {
+			return describeUnread(unread);
 		}
 		if (this.table.unassigned().contains(id)) {
 			return "no node has the method %s. If it was renamed, add @Durable(name = \"%1$s\") to it"
@@ -149,6 +160,14 @@ record Reports(WorkTable table, long now) {
 			.map((step) -> "%s: %s".formatted(Objects.requireNonNullElse(name(step), "the method"),
 					step.getValue().reason()))
 			.collect(Collectors.joining("; ")));
+	}
+
+	/** Describes how many messages of each name a work has left. */
+	static String describeUnread(Map<String, Long> unread) {
+		return "ended without reading these messages: %.2000s".formatted(unread.entrySet()
+			.stream()
+			.map((left) -> "%s of '%s'".formatted(left.getValue(), left.getKey()))
+			.collect(Collectors.joining(", ")));
 	}
 
 	/**

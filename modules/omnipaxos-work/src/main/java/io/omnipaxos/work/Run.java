@@ -9,8 +9,10 @@ import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.work.RunCommand.End;
 import io.omnipaxos.work.RunCommand.Mark;
 import io.omnipaxos.work.RunCommand.Pause;
+import io.omnipaxos.work.RunCommand.Undo;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Unwind.Why;
+import io.omnipaxos.work.UserCommand.Cancel;
 import io.omnipaxos.work.WorkCommand.Next;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +54,7 @@ final class Run {
 		}
 		catch (Throwable ex) {
 			// Too much is to be stored, or an exception can't be written to the log.
-			this.host.tell(new End(this.work.id(), this.journal.turn, true, State.FAILED, outcome(ex)));
+			this.host.tell(new End(this.work.id(), this.journal.turn, true, State.FAILED, outcome(Failure.of(ex))));
 			logger.warn("The workflow '{}' failed", this.work.label(), ex);
 		}
 		finally {
@@ -84,24 +86,69 @@ final class Run {
 		catch (Throwable ex) {
 			failure = ex;
 		}
-		if (main.left != null) {
+		if (main.left != null && !(main.failing && failure != null)) {
 			throw main.left;
 		}
 		main.check(this.journal.misuse);
-		if (failure != null) {
-			Next next = fail(outcome(failure), failedSteps());
-			logger.warn("The workflow '{}' failed", this.work.label(), failure);
-			return next;
-		}
+		return (failure != null) ? failed(main, failure) : returned(main, result);
+	}
+
+	private Next returned(Branch main, @Nullable String result) {
 		main.check(this.journal.way.checkEnd());
 		Next next = end(State.DONE, result);
 		this.journal.way.logRemoved();
+		Set<String> ignored = this.journal.options.ignored();
+		if (!ignored.isEmpty()) {
+			logger.warn("The options {} of the workflow '{}' have applied to none of its steps", ignored,
+					this.work.label());
+		}
 		return next;
 	}
 
-	/** A parent can ask for the classes. */
-	private String outcome(Throwable thrown) {
+	/** The method has thrown an exception. */
+	private Next failed(Branch main, Throwable thrown) {
 		Failure failure = Failure.of(thrown);
+		if (!this.journal.isCancelling() && this.journal.method.isUndoneBy(failure)) {
+			logger.warn("The workflow '{}' failed, and is undone", this.work.label(), thrown);
+			return cancel(failure);
+		}
+		if (main.failing) {
+			reportFailedBranch(main, failure, thrown);
+			return pause();
+		}
+		Next next = fail(outcome(failure), failedSteps());
+		logger.warn("The workflow '{}' failed", this.work.label(), thrown);
+		return next;
+	}
+
+	/** Stores the cause first, which also shows that this run still has the work. */
+	private Next cancel(Failure failure) {
+		Step cause = Step.causeOfUndo(failure);
+		if (this.host.tell(new Undo(this.journal.storing(Names.CAUSE_OF_UNDO, cause))) == Next.STOP) {
+			return Next.STOP;
+		}
+		this.work.steps().put(Names.CAUSE_OF_UNDO, cause);
+		this.host.tell(new Cancel(this.work.id()));
+		this.journal.cancel();
+		return Next.CANCEL;
+	}
+
+	/**
+	 * The method will fail when its other branches have ended. Until then the work is
+	 * stuck, and a retry runs its failed steps again.
+	 */
+	private void reportFailedBranch(Branch main, Failure failure, Throwable thrown) {
+		mark(failedSteps().stream().filter((step) -> !this.work.accepted().contains(step)).toList());
+		Step known = this.work.steps().get(Names.FAILED_BRANCH);
+		boolean reported = known != null && known.isWaiting() && failure.reason().equals(known.text());
+		if (!reported && !this.journal.isCancelling()) {
+			this.journal.store(main, Names.FAILED_BRANCH, Step.failedBranch(failure.reason()));
+			logger.warn("A branch of the workflow '{}' failed. The other branches continue", this.work.label(), thrown);
+		}
+	}
+
+	/** A parent can ask for the classes. */
+	private String outcome(Failure failure) {
 		return this.work.child() ? failure.text() : failure.reason();
 	}
 
@@ -120,16 +167,32 @@ final class Run {
 	 * @param steps those that a retry runs again, or need not be undone
 	 */
 	private Next fail(@Nullable String reason, Collection<String> steps) {
-		List<String> left = List.copyOf(steps);
+		mark(List.copyOf(steps));
+		return end(State.FAILED, reason);
+	}
+
+	private void mark(List<String> left) {
 		for (int from = 0; from < left.size() && !this.journal.isCancelling(); from += IN_ONE_ENTRY) {
 			List<String> part = left.subList(from, Math.min(from + IN_ONE_ENTRY, left.size()));
 			this.host.tell(new Mark(this.work.id(), this.journal.turn, Set.copyOf(part)));
 		}
-		return end(State.FAILED, reason);
 	}
 
 	private Next end(State state, @Nullable String outcome) {
-		return tellUnlessCancelled(new End(this.work.id(), this.journal.turn, this.journal.undoing, state, outcome));
+		Next next = tellUnlessCancelled(
+				new End(this.work.id(), this.journal.turn, this.journal.undoing, state, outcome));
+		if (next == Next.STOP && state != State.FAILED) {
+			logUnreadMessages();
+		}
+		return next;
+	}
+
+	/** Their senders were told that the work has them. */
+	private void logUnreadMessages() {
+		Map<String, Long> unread = this.host.readLocal((table) -> table.history().unread(this.work.key()));
+		if (!unread.isEmpty()) {
+			logger.warn("The workflow '{}' has {}", this.work.label(), ForeignText.of(Reports.describeUnread(unread)));
+		}
 	}
 
 	private Next tellUnlessCancelled(WorkCommand<Next> end) {
@@ -146,7 +209,18 @@ final class Run {
 			logger.warn("The workflow '{}' failed: {}", this.work.label(), ForeignText.of(leave.getMessage()));
 			return next;
 		}
+		withdrawFailedBranch();
 		return pause();
+	}
+
+	/**
+	 * The failure no longer counts after a cancellation, or if a new release catches it.
+	 */
+	private void withdrawFailedBranch() {
+		Step known = this.work.steps().get(Names.FAILED_BRANCH);
+		if (known != null && known.isWaiting()) {
+			this.host.tell(this.journal.storing(Names.FAILED_BRANCH, known.due(0)));
+		}
 	}
 
 	private Next pause() {
@@ -164,6 +238,7 @@ final class Run {
 		Set<String> missed = this.journal.way.missed(this.journal.names);
 		try {
 			if (this.host.read(this::waitsForChildren)) {
+				withdrawFailedBranch();
 				pause();
 			}
 			else if (!missed.isEmpty()) {
@@ -172,12 +247,21 @@ final class Run {
 			else {
 				this.journal.names.compensations()
 					.forEach((one) -> new RunSteps(this.journal, one.options()).run(one.name(), one.step()));
-				end(State.CANCELLED, "it was cancelled");
+				end(State.CANCELLED, reasonOfUndo());
 			}
 		}
 		catch (Unwind leave) {
 			leave(leave);
 		}
+	}
+
+	private String reasonOfUndo() {
+		Step cause = this.work.steps().get(Names.CAUSE_OF_UNDO);
+		if (cause == null) {
+			return "it was cancelled";
+		}
+		Failure failure = Failure.parse(String.valueOf(cause.text()));
+		return outcome(new Failure("it was undone after a failure: " + failure.reason(), failure.classes()));
 	}
 
 	/**

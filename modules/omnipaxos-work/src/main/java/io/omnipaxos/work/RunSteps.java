@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
+import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Step.Kind;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -22,11 +24,13 @@ record RunSteps(Journal journal, Options options) implements Steps {
 
 	@Override
 	public <R extends @Nullable Object> R run(String name, Class<R> type, StepCall<? extends R> step) {
+		check(name, Kind.RUN);
 		return Values.cast(Attempt.step(this.journal, name, type, this.options, step));
 	}
 
 	@Override
 	public <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
+		check(name, Kind.RUN);
 		return Values.cast(Attempt.step(this.journal, name, type.getType(), this.options, step));
 	}
 
@@ -67,47 +71,66 @@ record RunSteps(Journal journal, Options options) implements Steps {
 
 	@Override
 	public void sleep(String name, Duration time) {
-		waits().sleep(name, Objects.requireNonNull(time, "time"));
+		waits(name, Kind.SLEEP).sleep(name, Objects.requireNonNull(time, "time"));
 	}
 
 	@Override
 	public <R> R await(String name, Class<R> type) {
-		return (R) Optional.ofNullable(waits().answer(name, type, null)).orElseThrow();
+		return (R) Optional.ofNullable(waits(name, Kind.ANSWER).answer(name, type, null)).orElseThrow();
 	}
 
 	@Override
 	public <R> Optional<R> await(String name, Class<R> type, Duration atMost) {
-		return Optional.ofNullable((R) waits().answer(name, type, Objects.requireNonNull(atMost, "atMost")));
+		return Optional
+			.ofNullable((R) waits(name, Kind.ANSWER).answer(name, type, Objects.requireNonNull(atMost, "atMost")));
 	}
 
 	@Override
 	public <R> R next(String name, Class<R> type) {
-		return (R) Optional.ofNullable(waits().message(name, type, null)).orElseThrow();
+		return (R) Optional.ofNullable(waits(name, Kind.MESSAGE).message(name, type, null)).orElseThrow();
 	}
 
 	@Override
 	public <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
-		return Optional.ofNullable((R) waits().message(name, type, Objects.requireNonNull(atMost, "atMost")));
+		return Optional
+			.ofNullable((R) waits(name, Kind.MESSAGE).message(name, type, Objects.requireNonNull(atMost, "atMost")));
 	}
 
 	@Override
 	public <B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
 			Class<R> type) {
-		return Values.cast(waits().call(name, this.journal.host.setup().method(method), argument, type));
+		return Values
+			.cast(waits(name, Kind.CHILD).call(name, this.journal.host.setup().method(method), argument, type));
 	}
 
 	@Override
 	public <R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type) {
-		return Values.cast(waits().call(name, this.journal.host.setup().method(method), argument, type));
+		return Values
+			.cast(waits(name, Kind.CHILD).call(name, this.journal.host.setup().method(method), argument, type));
 	}
 
 	@Override
 	public boolean added(String name) {
-		return waits().added(name);
+		return new Waits(this.journal).added(name);
 	}
 
-	private Waits waits() {
+	private Waits waits(String name, Kind kind) {
+		check(name, kind);
 		return new Waits(this.journal);
+	}
+
+	/**
+	 * A step that is stored has begun with these options, and is not refused any more.
+	 */
+	private void check(String name, Kind kind) {
+		Names.check(name);
+		Branch current = this.journal.current(name);
+		List<Setting> ofAll = current.lineage()
+			.flatMap((branch) -> (branch.fork != null) ? branch.fork.unused().stream() : Stream.empty())
+			.toList();
+		String wrong = this.journal.options.step(name, kind == Kind.RUN, this.options, ofAll);
+		boolean begun = this.journal.work.steps().containsKey((kind == Kind.MESSAGE) ? Names.ofReceipt(name, 1) : name);
+		current.check((begun || this.journal.undoing) ? null : wrong);
 	}
 
 	@Override
@@ -118,6 +141,7 @@ record RunSteps(Journal journal, Options options) implements Steps {
 
 	@Override
 	public void onCancel(String name, StepAction step) {
+		this.journal.options.step(name, true, this.options, List.of());
 		Branch current = this.journal.current(name);
 		current.check(this.journal.names.addCompensation(name, this.options, step));
 		this.journal.known(current, name, Kind.RUN);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -130,6 +131,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				}
 				else if (event.value() instanceof Ended end) {
 					this.results.ended(end.id());
+					Optional.ofNullable(this.setup.parents.get(end.id())).ifPresent(WaitingBranches::look);
 				}
 			}
 			if (events.stream().anyMatch((event) -> event.value() instanceof WorkersChanged)) {
@@ -248,8 +250,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			return;
 		}
 		try {
-			Snapshot work = this.<@Nullable Snapshot>ask(() -> this.table.<@Nullable Snapshot>readLocal(
-					(table) -> Snapshot.of(assigned.id(), table.work(assigned.id(), assigned.turn()))));
+			Snapshot work = this.<@Nullable Snapshot>readLocal(
+					(table) -> Snapshot.of(assigned.id(), table.work(assigned.id(), assigned.turn())));
 			if (work != null && isHeld()) {
 				Journal journal = new Journal(this, assigned.turn(), work, this.setup.method(work.method()));
 				this.setup.runs.put(work.id(), journal);
@@ -273,6 +275,16 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	@Override
 	public <R extends @Nullable Object> R read(Function<WorkTable, R> query) {
 		return ask(() -> this.table.read(query));
+	}
+
+	@Override
+	public <R extends @Nullable Object> R readLocal(Function<WorkTable, R> query) {
+		return ask(() -> this.table.readLocal(query));
+	}
+
+	@Override
+	public boolean hasQueuedRuns() {
+		return !this.runs.queued(1).isEmpty();
 	}
 
 	private <R extends @Nullable Object> R ask(Supplier<CompletableFuture<R>> question) {

@@ -24,6 +24,9 @@ final class Setup {
 	/** The runs in progress, by the ids of their works. */
 	final Map<String, Journal> runs = new ConcurrentHashMap<>();
 
+	/** The runs whose branches wait for children, by the ids of the children. */
+	final Map<String, WaitingBranches> parents = new ConcurrentHashMap<>();
+
 	/** The end of the last run of each work that this node has got. */
 	final Map<String, CompletableFuture<?>> lastRuns = new ConcurrentHashMap<>();
 

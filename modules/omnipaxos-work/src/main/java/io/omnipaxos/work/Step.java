@@ -29,6 +29,9 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 	/** The pauses between the attempts of a step, unless it has its own. */
 	static final Backoff RETRY_PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
+	/** These take four minutes: longer than most outages of other services. */
+	private static final int MANY_ATTEMPTS = 10;
+
 	/** Pauses differ by this factor, so that steps that failed together spread out. */
 	private static final double JITTER = 1.25;
 
@@ -71,6 +74,19 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return new Step(Kind.SLEEP, Phase.DONE, null, null, 0, 0, 0);
 	}
 
+	/**
+	 * Returns the failure of a branch whose method still waits for other branches. Like a
+	 * step that keeps failing, it makes its work stuck until that is retried.
+	 */
+	static Step failedBranch(String reason) {
+		return new Step(Kind.RUN, Phase.WAITING, null, reason, MANY_ATTEMPTS, 0, NEVER);
+	}
+
+	/** Returns the failure because of which a work undoes itself. */
+	static Step causeOfUndo(Failure failure) {
+		return new Step(Kind.RUN, Phase.FAILED, null, failure.text(), 0, 0, 0);
+	}
+
 	/** Returns one whose attempt has begun, after those that are known. */
 	static Step running(@Nullable String after, @Nullable Step known) {
 		boolean failed = known != null && known.phase == Phase.DUE;
@@ -108,6 +124,10 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 
 	boolean isWaiting() {
 		return this.phase == Phase.WAITING;
+	}
+
+	boolean keepsFailing() {
+		return isWaiting() && this.attempts >= MANY_ATTEMPTS;
 	}
 
 	/** Returns whether an attempt has begun, whose end is not stored. */

@@ -19,7 +19,10 @@ import tools.jackson.core.type.TypeReference;
  * it must not catch. For a unit test of the method, use {@link TestSteps}.
  * <p>
  * The methods that return {@code Steps} leave these unchanged, and can be combined:
- * {@code steps.attempts(3).timeout(limit).run(...)}.
+ * {@code steps.attempts(3).timeout(limit).run(...)}. {@link #atOnce} and
+ * {@link #perSecond} apply to {@link #all}. The other options apply to {@link #run} and
+ * {@link #onCancel}, and branches don't inherit them. An option that is only set for a
+ * call to which it does not apply fails the workflow.
  *
  * @since 0.1.0
  */
@@ -179,7 +182,8 @@ public interface Steps {
 	/**
 	 * Returns whether steps that a release adds here apply to this workflow: false if an
 	 * earlier release has taken it past this place, and so whenever it has stored steps
-	 * that the method has not come to yet. It can't be called in a branch.
+	 * that the method has not come to yet. The first call with a name decides: later
+	 * calls and later runs get the same answer. The first call can't be in a branch.
 	 * @param name name of the change, of 1 to 100 characters
 	 */
 	default boolean added(String name) {
@@ -188,7 +192,9 @@ public interface Steps {
 
 	/**
 	 * Runs several branches at the same time, each with its own steps, and waits for all.
-	 * If one waits or is repeated, it continues after the others have ended or wait, too.
+	 * Each continues independently of the others. If one throws an exception, so does
+	 * this, once the others have ended. A workflow that will fail with that exception is
+	 * stuck until then, and can be retried.
 	 */
 	default void all(Runnable... branches) {
 		all(List.of(branches), (branch) -> {
@@ -205,8 +211,9 @@ public interface Steps {
 
 	/**
 	 * Adds a step that runs if the workflow is {@linkplain DurableWork#cancel cancelled}
-	 * later. The one that was added last runs first. If it fails after as many
-	 * {@link #attempts} as it has, the workflow has failed, and a retry runs it again.
+	 * later, or {@linkplain Durable#undoOn undoes itself}. The one that was added last
+	 * runs first. If it fails after as many {@link #attempts} as it has, the workflow has
+	 * failed, and a retry runs it again.
 	 * @param name name of the step, of 1 to 100 characters
 	 */
 	void onCancel(String name, StepAction step);

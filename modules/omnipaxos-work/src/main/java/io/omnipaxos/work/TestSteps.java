@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 
+import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Step.Kind;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -61,7 +63,12 @@ public final class TestSteps implements Steps {
 
 	private String id = "test";
 
-	private int forks;
+	private final OptionCheck optionCheck = new OptionCheck();
+
+	/**
+	 * For each call of {@link #all} in progress, the options that its steps have to use.
+	 */
+	private final Deque<List<Setting>> forks = new ArrayDeque<>();
 
 	/** Has what steps with other options share. */
 	private final TestSteps first;
@@ -125,7 +132,10 @@ public final class TestSteps implements Steps {
 		return this.first.names.steps();
 	}
 
-	/** Runs what the method has added for the case that it is cancelled. */
+	/**
+	 * Runs the steps that the method has added with {@link #onCancel}, as a node does
+	 * after a cancellation, or after a failure that {@link Durable#undoOn} names.
+	 */
 	public void cancel() {
 		this.first.undoing = true;
 		this.first.names.compensations().forEach((step) -> {
@@ -250,6 +260,7 @@ public final class TestSteps implements Steps {
 	public <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
 		Names.check(name);
 		checkCaller(name);
+		checkOptions(name, Kind.MESSAGE);
 		check(this.first.names.add(this.first.names.nextMessage(name), Kind.MESSAGE));
 		check((this.first.names.count() > Limits.DEFAULT.steps()) ? Limits.DEFAULT.tooManySteps() : null);
 		Queue<Optional<Object>> sent = this.first.messages.getOrDefault(name, new ArrayDeque<>());
@@ -283,8 +294,11 @@ public final class TestSteps implements Steps {
 	@Override
 	public boolean added(String name) {
 		checkCaller(name);
-		check((this.first.forks > 0) ? Names.addedInBranch(name) : null);
-		return !this.first.passed.contains(name);
+		check((this.first.forks.isEmpty() || this.first.names.decision(name) != null) ? null
+				: Names.addedInBranch(name));
+		boolean applies = !this.first.passed.contains(name);
+		this.first.names.decide(name, applies);
+		return applies;
 	}
 
 	@Override
@@ -292,8 +306,9 @@ public final class TestSteps implements Steps {
 			Function<? super E, ? extends R> branch) {
 		List<R> results = new ArrayList<>();
 		List<RuntimeException> failures = new ArrayList<>();
+		List<Setting> unused = this.first.optionCheck.all(this.options);
 		for (E element : elements) {
-			this.first.forks++;
+			this.first.forks.push(unused);
 			try {
 				results.add(branch.apply(element));
 			}
@@ -301,7 +316,7 @@ public final class TestSteps implements Steps {
 				failures.add(ex);
 			}
 			finally {
-				this.first.forks--;
+				this.first.forks.pop();
 			}
 		}
 		if (!failures.isEmpty()) {
@@ -313,6 +328,7 @@ public final class TestSteps implements Steps {
 	@Override
 	public void onCancel(String name, StepAction step) {
 		checkCaller(name);
+		this.first.optionCheck.step(name, true, this.options, List.of());
 		check(this.first.names.addCompensation(name, this.options, step));
 	}
 
@@ -320,8 +336,14 @@ public final class TestSteps implements Steps {
 		Names.check(name);
 		checkCaller(name);
 		if (!this.first.undoing) {
+			checkOptions(name, kind);
 			check(this.first.names.add(name, kind));
 		}
+	}
+
+	private void checkOptions(String name, Kind kind) {
+		check(this.first.optionCheck.step(name, kind == Kind.RUN, this.options,
+				this.first.forks.stream().flatMap(List::stream).toList()));
 	}
 
 	private void checkCaller(String name) {

@@ -23,6 +23,9 @@ final class Threads {
 
 	private static final int PLATFORM = 200;
 
+	/** Branches that wait on platform threads, in addition to those that run. */
+	private static final int PLATFORM_WAITING = 500;
+
 	private static final String NAME = "omnipaxos-work-";
 
 	private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -42,6 +45,8 @@ final class Threads {
 	}, null, true);
 
 	private final AtomicInteger branches = new AtomicInteger();
+
+	private final AtomicInteger waiting = new AtomicInteger();
 
 	private volatile Factories factories = virtualOrPlatform();
 
@@ -126,6 +131,24 @@ final class Threads {
 			this.branches.decrementAndGet();
 			return null;
 		}
+	}
+
+	/**
+	 * Returns whether the calling branch may keep its thread while it waits. If so, it
+	 * does not count as running until it calls {@link #endWait}.
+	 */
+	boolean beginWait() {
+		if (this.waiting.incrementAndGet() > Math.max(atOnce(), PLATFORM_WAITING)) {
+			this.waiting.decrementAndGet();
+			return false;
+		}
+		this.branches.decrementAndGet();
+		return true;
+	}
+
+	void endWait() {
+		this.branches.incrementAndGet();
+		this.waiting.decrementAndGet();
 	}
 
 	private Thread start(ThreadFactory factory, Runnable task) {

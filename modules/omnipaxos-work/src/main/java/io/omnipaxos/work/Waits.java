@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 
 import io.omnipaxos.node.wire.ForeignText;
@@ -9,7 +10,6 @@ import io.omnipaxos.work.RunCommand.Call;
 import io.omnipaxos.work.RunCommand.Drop;
 import io.omnipaxos.work.RunCommand.Receive;
 import io.omnipaxos.work.Step.Kind;
-import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Unwind.Why;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,9 +46,10 @@ record Waits(Journal journal) {
 		}
 		if (known == null || (known.millis() == Step.NEVER && time != null)) {
 			this.journal.begin(current, name, after, known);
-			this.journal.store(current, name, Step.waiting(kind, after, time));
+			known = Step.waiting(kind, after, time);
+			this.journal.store(current, name, known);
 		}
-		throw Journal.pause(current, name);
+		return this.journal.waiting.await(current, name, known);
 	}
 
 	/** Returns the answer once there is one, or nothing once the time has come. */
@@ -106,8 +107,11 @@ record Waits(Journal journal) {
 		Step known = this.journal.enter(current, name, Kind.MESSAGE);
 		String after = current.pass(name);
 		Step step = (known != null) ? known : receive(current, name, Step.waiting(Kind.MESSAGE, after, time));
-		if (step == null || !step.isDone()) {
+		if (step == null) {
 			throw Journal.pause(current, topic);
+		}
+		if (step.isWaiting()) {
+			step = this.journal.waiting.await(current, name, step);
 		}
 		try {
 			return this.journal.values().read(type, step.text());
@@ -140,27 +144,26 @@ record Waits(Journal journal) {
 		this.journal.values().check(exact);
 		Step known = this.journal.enter(current, name, Kind.CHILD);
 		String after = current.pass(name);
-		if (known != null && known.isDone()) {
-			try {
-				return this.journal.read(current, exact, known.text());
-			}
-			catch (Unwind unreadable) {
-				this.journal.way.stopAt(name, known);
-				throw unreadable;
-			}
-		}
-		if (known != null && known.phase() == Phase.FAILED) {
-			if (known.lacksRoomForResult()) {
-				throw current.leave(Why.FAILED,
-						"The child '%s' is done, but the workflow has no room for its result. Cancel the workflow"
-							.formatted(name));
-			}
-			throw new StepFailedException(name, String.valueOf(known.text()));
-		}
 		if (known == null) {
-			start(current, name, Step.waiting(Kind.CHILD, after, null), method, argument);
+			known = Step.waiting(Kind.CHILD, after, null);
+			start(current, name, known, method, argument);
 		}
-		throw Journal.pause(current, name);
+		Step step = known.isWaiting() ? this.journal.waiting.await(current, name, known) : known;
+		if (step.lacksRoomForResult()) {
+			throw current.leave(Why.FAILED,
+					"The child '%s' is done, but the workflow has no room for its result. Cancel the workflow"
+						.formatted(name));
+		}
+		if (!step.isDone()) {
+			throw new StepFailedException(name, String.valueOf(step.text()));
+		}
+		try {
+			return this.journal.read(current, exact, step.text());
+		}
+		catch (Unwind unreadable) {
+			this.journal.way.stopAt(name, step);
+			throw unreadable;
+		}
 	}
 
 	private void start(Branch current, String name, Step waiting, BeanMethod method, Object argument) {
@@ -176,21 +179,34 @@ record Waits(Journal journal) {
 		}
 	}
 
-	/** Returns whether no earlier run has passed this place. */
+	/** Returns whether no earlier run had passed the first call with this name. */
 	boolean added(String name) {
 		Branch current = enter(name, null);
-		current.check((current.fork != null) ? Names.addedInBranch(name) : null);
-		String decision = Names.ofAdded(name);
-		if (this.journal.work.steps().containsKey(decision)) {
-			return true;
+		Boolean known = this.journal.names.decision(name);
+		if (known != null) {
+			return known;
 		}
-		// This needs no decision, because a work can't come back to a place.
-		if (this.journal.isCancelling() || this.journal.way.isPassed()) {
+		current.check((current.fork != null) ? Names.addedInBranch(name) : null);
+		boolean applies = decide(current, name);
+		this.journal.names.decide(name, applies);
+		return applies;
+	}
+
+	private boolean decide(Branch current, String name) {
+		Map<String, Step> stored = this.journal.work.steps();
+		if (stored.containsKey(Names.ofPassed(name))) {
 			return false;
 		}
+		if (stored.containsKey(Names.ofAdded(name))) {
+			return true;
+		}
+		if (this.journal.isCancelling()) {
+			return false;
+		}
+		boolean applies = !this.journal.way.isPassed();
 		this.journal.checkTurn(current);
-		this.journal.store(current, decision, Step.decision());
-		return true;
+		this.journal.store(current, applies ? Names.ofAdded(name) : Names.ofPassed(name), Step.decision());
+		return applies;
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
@@ -25,9 +26,6 @@ final class Work {
 
 	/** Stands for no worker: their numbers begin at zero. */
 	static final long NONE = -1;
-
-	/** These take four minutes: longer than most outages of other services. */
-	private static final int MANY_ATTEMPTS = 10;
 
 	/** Leaves two more starts, in which no other suspect runs on the same node. */
 	private static final int SUSPICIOUS_STARTS = 2;
@@ -149,6 +147,12 @@ final class Work {
 		return method != null && answer.equals(method.unreadable());
 	}
 
+	/** Returns how many messages of each name no step has taken. */
+	Map<String, Long> unread() {
+		return (this.inbox == null) ? Map.of() : this.inbox.stream()
+			.collect(Collectors.groupingBy(Message::name, TreeMap::new, Collectors.counting()));
+	}
+
 	/** Returns whether it has been interrupted so often that it may crash its nodes. */
 	boolean isSuspect() {
 		return this.starts != null && this.starts.values().stream().anyMatch((count) -> count >= SUSPICIOUS_STARTS);
@@ -183,12 +187,12 @@ final class Work {
 
 	/** Returns whether it waits at a step that keeps failing. */
 	boolean keepsFailing() {
-		return waitsAfter(MANY_ATTEMPTS);
+		return waiting().anyMatch((step) -> step.getValue().keepsFailing());
 	}
 
-	/** Returns whether it waits at a step that has failed so often. */
-	boolean waitsAfter(int attempts) {
-		return waiting().anyMatch((step) -> step.getValue().attempts() >= attempts);
+	/** Returns whether it waits at a step that has failed. */
+	boolean waitsAfterFailure() {
+		return waiting().anyMatch((step) -> step.getValue().attempts() > 0);
 	}
 
 	/** Returns the name of the step that is due first, or {@code null}. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * {@code null} if there is none
  * @param since when it came to this state
  * @param reason why it waits or failed, with the names of all steps if it waits for
- * several; or {@code null}
+ * several; the messages that it has not read, if it has ended; or {@code null}
  * @since 0.1.0
  */
 public record WorkStatus(String id, String method, State state, @Nullable String step, Instant since,
@@ -35,7 +35,8 @@ public record WorkStatus(String id, String method, State state, @Nullable String
 
 		/**
 		 * It waits for its next attempt after at least ten have failed, a step without a
-		 * timeout has been running for ten minutes, or no node has its method.
+		 * timeout has been running for ten minutes, a branch has failed while others
+		 * wait, or no node has its method.
 		 */
 		STUCK,
 
@@ -48,7 +49,7 @@ public record WorkStatus(String id, String method, State state, @Nullable String
 		 */
 		DONE,
 
-		/** It was cancelled, and what it had done was undone. */
+		/** It was cancelled or has {@linkplain Durable#undoOn failed}, and was undone. */
 		CANCELLED
 
 	}

@@ -308,7 +308,7 @@ final class WorkTable {
 
 	/** Has a work wait until one of its steps is woken. */
 	void pause(String id, Work work, Applied at) {
-		work.failedAt = work.waitsAfter(1) ? work.worker : Work.NONE;
+		work.failedAt = work.waitsAfterFailure() ? work.worker : Work.NONE;
 		release(id, work);
 		change(work, work.keepsFailing() ? State.STUCK : State.WAITING, at);
 		if (work.state == State.STUCK) {
@@ -365,6 +365,9 @@ final class WorkTable {
 		work.starts = null;
 		if (state == State.FAILED) {
 			this.failed.add(id);
+		}
+		else {
+			this.history.addUnread(work);
 		}
 		leaveGate(id, work);
 		Children.ended(this, id, work, at);

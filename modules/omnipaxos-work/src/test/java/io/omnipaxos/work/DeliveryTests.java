@@ -171,6 +171,16 @@ class DeliveryTests {
 	}
 
 	@Test
+	void theStatusNamesTheMessagesThatAWorkHasNotRead() {
+		DurableWork work = cluster.work(0);
+		answer(work.start("unread", Desk::receiveLater, "part"));
+		List.of("a", "b", "c").forEach((id) -> assertThat(answer(work.send("unread", "part", 1, id))).isTrue());
+		answer(work.answer("unread", "go", true));
+		assertThat(cluster.await("unread", State.DONE).reason())
+			.isEqualTo("ended without reading these messages: 1 of 'part'");
+	}
+
+	@Test
 	void aWorkRemindsDailyUntilItIsApproved() {
 		DurableWork work = cluster.work(0);
 		answer(work.start("remind", Desk::remind, "x"));

@@ -52,8 +52,9 @@ final class Family {
 
 	private static final int MAX_EVENTS = 20_000;
 
-	private static final Method PLAN = Objects
-		.requireNonNull(ReflectionUtils.findMethod(Trip.class, "plan", Integer.class, Steps.class));
+	private static final Method PLAN = method("plan");
+
+	private static final Method SAGA = method("planAsSaga");
 
 	private static final Setup SETUP = withoutThreads();
 
@@ -65,6 +66,8 @@ final class Family {
 	private final Random random;
 
 	private final Change change;
+
+	private final Method method;
 
 	private final List<String> commands = new ArrayList<>();
 
@@ -85,10 +88,22 @@ final class Family {
 
 	private int events;
 
-	Family(long seed, Change change) {
+	/**
+	 * Creates one.
+	 * @param sagas whether its works undo themselves after a failure
+	 */
+	Family(long seed, Change change, boolean sagas) {
+		this.method = sagas ? SAGA : PLAN;
 		this.seed = seed;
 		this.random = new Random(seed);
 		this.change = change;
+	}
+
+	private static Method method(String name) {
+		Method method = Objects
+			.requireNonNull(ReflectionUtils.findMethod(Trip.class, name, Integer.class, Steps.class));
+		method.setAccessible(true);
+		return method;
 	}
 
 	/** A node that has its limit of branches runs further ones in the calling thread. */
@@ -100,7 +115,6 @@ final class Family {
 		for (int branch = 0; branch < setup.threads.atOnce(); branch++) {
 			setup.threads.startBranch(never, Thread::onSpinWait);
 		}
-		PLAN.setAccessible(true);
 		setup.methods.put(Trip.METHOD, new BeanMethod(Trip.METHOD, Trip.class, "not called", PLAN, 1));
 		return setup;
 	}
@@ -176,7 +190,7 @@ final class Family {
 		Trip trip = new Trip(id + "@" + work.key, release, () -> isUnlucky(6), (effect) -> turn.effect = effect);
 		try {
 			new Run(new Journal(turn, work.turn, Objects.requireNonNull(Snapshot.of(id, work)),
-					new BeanMethod(Trip.METHOD, Trip.class, trip, PLAN, release.name().hashCode())))
+					new BeanMethod(Trip.METHOD, Trip.class, trip, this.method, release.name().hashCode())))
 				.run();
 		}
 		finally {

@@ -38,7 +38,7 @@ class FamilyTests {
 	@EnumSource
 	void whatIsNotInTheResultIsUndoneOnceAndNoChildRunsTwice(Change change) {
 		List<State> ends = new ArrayList<>();
-		LongStream.range(0, SEEDS).forEach((seed) -> ends.add(new Family(seed, change).live()));
+		LongStream.range(0, SEEDS).forEach((seed) -> ends.add(new Family(seed, change, seed % 3 == 0).live()));
 		assertThat(ends).contains(State.DONE, State.CANCELLED);
 	}
 

@@ -66,6 +66,26 @@ class PathTests {
 		}
 	}
 
+	@Test
+	void aChangeHasOneAnswerInEveryRoundAndEveryRun() {
+		Subscription subscription = new Subscription();
+		try (WorkCluster cluster = new WorkCluster(subscription)) {
+			DurableWork work = cluster.work(0);
+			answer(work.start("old", Subscription::bill, 3));
+			cluster.await("old", "end of 1");
+			subscription.taxed = true;
+			answer(work.start("new", Subscription::bill, 2));
+			for (int month = 1; month <= 3; month++) {
+				cluster.await("old", "end of " + month);
+				answer(work.answer("old", "end of " + month, true));
+			}
+			List.of("end of 1", "end of 2").forEach((name) -> answer(work.answer("new", name, true)));
+			List.of("old", "new").forEach((id) -> cluster.await(id, State.DONE));
+			assertThat(this.calls.get("old")).containsExactly("bill 1", "bill 2", "bill 3");
+			assertThat(this.calls.get("new")).containsExactly("tax 1", "bill 1", "tax 2", "bill 2");
+		}
+	}
+
 	private String step(Steps steps, String name) {
 		return steps.run(name, String.class, (key) -> call(steps, name));
 	}
@@ -99,6 +119,23 @@ class PathTests {
 				}
 			}
 			packed.run();
+		}
+
+	}
+
+	class Subscription {
+
+		volatile boolean taxed;
+
+		@Durable
+		void bill(Integer months, Steps steps) {
+			for (int month = 1; month <= months; month++) {
+				if (this.taxed && steps.added("tax")) {
+					step(steps, "tax " + month);
+				}
+				step(steps, "bill " + month);
+				steps.await("end of " + month, Boolean.class);
+			}
 		}
 
 	}

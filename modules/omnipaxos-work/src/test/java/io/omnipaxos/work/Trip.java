@@ -33,6 +33,11 @@ record Trip(String booking, Change change, BooleanSupplier unlucky, Consumer<Eff
 		return this.booking + " " + parts + " ".repeat(this.unlucky.getAsBoolean() ? ROOM / 2 : 0);
 	}
 
+	@Durable(name = METHOD, undoOn = StepFailedException.class)
+	String planAsSaga(Integer generations, Steps steps) {
+		return plan(generations, steps);
+	}
+
 	/** The hotel has an alternative. */
 	private String part(String name, int generations, Steps steps) {
 		try {

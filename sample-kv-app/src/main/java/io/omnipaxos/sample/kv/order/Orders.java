@@ -1,8 +1,6 @@
 package io.omnipaxos.sample.kv.order;
 
 import java.time.Duration;
-import java.util.Optional;
-
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.sample.kv.order.Bank.DeclinedException;
 import io.omnipaxos.sample.kv.stock.GiveBack;
@@ -10,14 +8,13 @@ import io.omnipaxos.sample.kv.stock.Inventory;
 import io.omnipaxos.sample.kv.stock.Reservation;
 import io.omnipaxos.sample.kv.stock.Reserve;
 import io.omnipaxos.work.Durable;
-import io.omnipaxos.work.StepFailedException;
 import io.omnipaxos.work.Steps;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.stereotype.Service;
 
-/** Fulfils orders. Each step uses its key, so that it takes effect once. */
+/** Fulfils orders, as a saga. Each step uses its key, so that it takes effect once. */
 @Service
 class Orders {
 
@@ -31,7 +28,8 @@ class Orders {
 		this.inventory = inventory;
 	}
 
-	@Durable
+	/** An order that is not paid in time, or whose payment is declined, undoes itself. */
+	@Durable(undoOn = { NotPaidException.class, DeclinedException.class })
 	Outcome fulfil(Order order, Steps steps) {
 		String number = steps.run("number", String.class, (key) -> key);
 		steps.onCancel("give back", (key) -> {
@@ -42,27 +40,16 @@ class Orders {
 		if (!steps.run("reserve", Reservation.class, (key) -> reserve(order, number)).accepted()) {
 			return Outcome.SOLD_OUT;
 		}
-		Optional<String> payment = steps.await("payment", String.class, Duration.ofMinutes(10));
-		if (payment.isEmpty() || !collect(payment.get(), steps)) {
-			steps.run("give back", (key) -> giveBack(order, key));
-			return Outcome.NOT_PAID;
-		}
+		String payment = steps.await("payment", String.class, Duration.ofMinutes(10)).orElseThrow(NotPaidException::new);
+		// A bank that does not answer is asked again, and one that declines is not.
+		steps.timeout(Duration.ofSeconds(30))
+			.failOn(DeclinedException.class)
+			.run("collect", (key) -> this.bank.collect(payment, key));
 		steps.run("send", (key) -> logger.info("Parcel {}: {} of {}", key, order.quantity(), order.sku()));
 		return Outcome.SENT;
 	}
 
-	/** A bank that does not answer is asked again, and one that declines is not. */
-	private boolean collect(String payment, Steps steps) {
-		try {
-			steps.timeout(Duration.ofSeconds(30))
-				.failOn(DeclinedException.class)
-				.run("collect", (key) -> this.bank.collect(payment, key));
-			return true;
-		}
-		catch (StepFailedException ex) {
-			return false;
-		}
-	}
+	
 
 	/**
 	 * Reserves once for each number. If a crash has hidden the answer, another call gets
@@ -74,6 +61,16 @@ class Orders {
 
 	private void giveBack(Order order, String key) {
 		this.inventory.submit(key, new GiveBack(order.sku(), order.quantity())).join();
+	}
+
+	static final class NotPaidException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		NotPaidException() {
+			super("The payment has not come in time");
+		}
+
 	}
 
 }

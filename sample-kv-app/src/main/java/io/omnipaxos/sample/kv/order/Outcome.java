@@ -1,8 +1,8 @@
 package io.omnipaxos.sample.kv.order;
 
-/** What became of an {@link Order}. */
+/** What became of an {@link Order} that was not undone. */
 public enum Outcome {
 
-	SENT, SOLD_OUT, NOT_PAID
+	SENT, SOLD_OUT
 
 }

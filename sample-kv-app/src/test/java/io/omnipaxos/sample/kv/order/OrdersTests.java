@@ -1,6 +1,7 @@
 package io.omnipaxos.sample.kv.order;
 
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -8,13 +9,16 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.sample.kv.order.Orders.NotPaidException;
 import io.omnipaxos.sample.kv.stock.GiveBack;
 import io.omnipaxos.sample.kv.stock.Inventory;
 import io.omnipaxos.sample.kv.stock.Reserve;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.TestSteps;
+import io.omnipaxos.work.WorkRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,11 +37,15 @@ class OrdersTests {
 		.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1), ServerConfig.of(new NodeId(1))))
 		.storage(new MemoryStorageFactory("node-1", 0))
 		.log(TYPE.log())
+.log(ClusterLocks.log())
+.log(WorkRunner.log())
 		.build();
 
 	private final Replicated<Inventory> inventory = TYPE.on(this.node);
 
 	private final Orders orders = new Orders(this.inventory);
+
+	private final WorkRunner runner = new WorkRunner(this.node, ClusterLocks.on(this.node));
 
 	private final TestSteps steps = new TestSteps();
 
@@ -49,7 +57,8 @@ class OrdersTests {
 
 	@AfterEach
 	void stop() {
-		this.node.close();
+		this.runner.stop().join();
+this.node.close();
 	}
 
 	@Test
@@ -61,15 +70,23 @@ class OrdersTests {
 
 	@Test
 	void whatIsNotPaidIsGivenBackOnce() {
-		assertThat(this.orders.fulfil(new Order("book", 2), this.steps)).isEqualTo(Outcome.NOT_PAID);
+		assertThatThrownBy(() -> this.orders.fulfil(new Order("book", 2), this.steps)).isInstanceOf(NotPaidException.class);
 		this.steps.cancel();
+
 		assertThat(left()).isEqualTo(10);
 	}
 
 	@Test
-	void whatIsDeclinedIsGivenBack() {
-		assertThat(this.orders.fulfil(new Order("book", 2), this.steps.answer("payment", "declined")))
-			.isEqualTo(Outcome.NOT_PAID);
+	void whatIsDeclinedIsGivenBackWithoutAnOperator() {
+				this.runner.add(this.orders);
+		this.runner.start();
+		this.runner.work().start("order-1", Orders::fulfil, new Order("book", 2)).join();
+		this.runner.work().answer("order-1", "payment", "declined").join();
+
+		assertThat(this.runner.work().result("order-1", Outcome.class)).failsWithin(Duration.ofSeconds(30))
+			.withThrowableThat()
+			.withMessageContaining("undone after a failure")
+			.withMessageContaining("The payment was declined");
 		assertThat(left()).isEqualTo(10);
 	}
 

@@ -1,0 +1,284 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.node.lock.internal.LockLoop;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.TimerCommand.Wake;
+import io.omnipaxos.work.WorkCommand.Next;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the branches of a run independent. A branch that has to wait keeps its thread
+ * while the run is busy, and continues as soon as its step is woken. It can't run again
+ * alone, because it may have changed variables of the method. Once nothing is busy, the
+ * branches are left, and the work waits without a thread. Thread-safe.
+ */
+final class WaitingBranches {
+
+	private static final Logger logger = LoggerFactory.getLogger(WaitingBranches.class);
+
+	/** No event tells a run of answers, messages or its cancellation. */
+	private static final long LOOK_MILLIS = 100;
+
+	/**
+	 * The next run would replay all branches so far. So an idle run stays for one more
+	 * look for each so many of them, or a window of branches would have quadratic cost.
+	 */
+	private static final int BRANCHES_PER_LOOK = 10;
+
+	private static final long LONGEST_STAY_MILLIS = 30_000;
+
+	private final Journal journal;
+
+	/** By the names of their steps. */
+	private final Map<String, Waiter> waiters = new HashMap<>();
+
+	/** Threads of the run that wait neither here nor for their branches. */
+	private int busy = 1;
+
+	private long idleSince;
+
+	/** Number of the branches that have begun. */
+	private int branches;
+
+	/** A branch was left, which only the next run can continue. */
+	private boolean incomplete;
+
+	private boolean watched;
+
+	/** Ends the pause of the thread that watches the steps. */
+	private CompletableFuture<Void> signal = new CompletableFuture<>();
+
+	WaitingBranches(Journal journal) {
+		this.journal = journal;
+	}
+
+	/**
+	 * Returns a step once it no longer waits.
+	 * @throws Unwind if the branch has to continue in another run
+	 */
+	Step await(Branch current, String name, Step step) {
+		Threads threads = this.journal.host.setup().threads;
+		Step woken = null;
+		if (current.ownsThread && mayWait() && threads.beginWait()) {
+			try {
+				woken = join(name, step);
+			}
+			finally {
+				threads.endWait();
+			}
+		}
+		if (woken == null) {
+			throw Journal.pause(current, name);
+		}
+		this.journal.work.steps().put(name, woken);
+		return woken;
+	}
+
+	private boolean mayWait() {
+		return this.journal.host.isHeld() && !this.journal.host.isClosing() && !this.journal.isCancelling();
+	}
+
+	private @Nullable Step join(String name, Step step) {
+		Waiter waiter = new Waiter(step, System.nanoTime(), new CompletableFuture<>());
+		if (step.kind() != Kind.CHILD) {
+			return add(name, waiter).join().orElse(null);
+		}
+		Map<String, WaitingBranches> parents = this.journal.host.setup().parents;
+		String child = Names.ofChild(this.journal.work.id(), name);
+		parents.put(child, this);
+		try {
+			return add(name, waiter).join().orElse(null);
+		}
+		finally {
+			parents.remove(child, this);
+		}
+	}
+
+	private synchronized CompletableFuture<Optional<Step>> add(String name, Waiter waiter) {
+		this.waiters.put(name, waiter);
+		threadIdles();
+		if (this.watched) {
+			look();
+		}
+		else if (!this.waiters.isEmpty()) {
+			startWatching();
+		}
+		return waiter.woken();
+	}
+
+	private void startWatching() {
+		try {
+			this.journal.host.setup().threads.startRun(this::watch);
+			this.watched = true;
+		}
+		catch (OutOfMemoryError ex) {
+			logger.debug("There is no thread to watch the branches of '{}'", this.journal.work.label(), ex);
+			leaveAll();
+		}
+	}
+
+	synchronized void branchBegins() {
+		this.branches++;
+	}
+
+	synchronized void branchWasLeft() {
+		this.incomplete = true;
+	}
+
+	synchronized void threadBegins() {
+		this.busy++;
+	}
+
+	synchronized void threadIdles() {
+		if (--this.busy == 0) {
+			this.idleSince = System.nanoTime();
+			leaveIfIdle(false);
+		}
+	}
+
+	/** Has the steps read now, as one of them may have changed. */
+	synchronized void look() {
+		this.signal.complete(null);
+	}
+
+	private void watch() {
+		try {
+			for (Round round = nextRound(); round != null; round = nextRound()) {
+				watch(round);
+			}
+		}
+		catch (Unwind | RuntimeException | VirtualMachineError ex) {
+			logger.debug("The branches of '{}' continue in another run", this.journal.work.label(), ex);
+			stopWatching();
+		}
+	}
+
+	private synchronized void stopWatching() {
+		this.watched = false;
+		leaveAll();
+	}
+
+	private synchronized @Nullable Round nextRound() {
+		this.watched = !this.waiters.isEmpty();
+		this.signal = new CompletableFuture<>();
+		return this.watched ? new Round(Map.copyOf(this.waiters), this.signal) : null;
+	}
+
+	private void watch(Round round) {
+		Host host = this.journal.host;
+		View view = host.readLocal((table) -> view(table, round.waiters().keySet()));
+		if (view.next() == Next.CANCEL) {
+			this.journal.cancel();
+		}
+		if (view.next() != Next.CONTINUE || !mayWait()) {
+			leaveAll();
+			return;
+		}
+		view.woken().forEach(this::resume);
+		leaveIfIdle(view.othersQueue() || host.hasQueuedRuns());
+		if (view.woken().isEmpty()) {
+			long now = System.nanoTime();
+			Map.Entry<String, Waiter> first = Collections.min(round.waiters().entrySet(),
+					Comparator.comparingLong((one) -> one.getValue().millisLeft(now)));
+			long millis = first.getValue().millisLeft(now);
+			if (millis > 0) {
+				LockLoop.await(round.signal(), Duration.ofMillis(Math.min(millis, LOOK_MILLIS)));
+			}
+			else {
+				// The table only schedules this command when the run ends.
+				host.tell(new Wake(this.journal.work.id(), first.getKey()));
+			}
+		}
+	}
+
+	private View view(WorkTable table, Set<String> names) {
+		Work own = table.work(this.journal.work.id(), this.journal.turn);
+		if (own == null || own.cancelling) {
+			return new View((own == null) ? Next.STOP : Next.CANCEL, Map.of(), false);
+		}
+		Map<String, Step> woken = names.stream()
+			.filter((name) -> !own.step(name).isWaiting())
+			.collect(Collectors.toMap((name) -> name, own::step));
+		Gate gate = table.gates().get(own.method);
+		return new View(Next.CONTINUE, woken, gate != null && !gate.queue.isEmpty());
+	}
+
+	private synchronized void resume(String name, Step step) {
+		Waiter waiter = this.waiters.remove(name);
+		if (waiter != null) {
+			this.busy++;
+			waiter.woken().complete(Optional.of(step));
+		}
+	}
+
+	/**
+	 * Leaves the branches if the run has been idle for long enough.
+	 * @param needed whether other works, such as its children, wait for its place
+	 */
+	private synchronized void leaveIfIdle(boolean needed) {
+		if (this.busy == 0 && (needed || millisSince(this.idleSince, System.nanoTime()) >= stayMillis())) {
+			leaveAll();
+		}
+	}
+
+	/** Only a work without a run counts as stuck, and can be retried. */
+	private long stayMillis() {
+		if (this.incomplete || this.waiters.values().stream().anyMatch((waiter) -> waiter.step().keepsFailing())) {
+			return 0;
+		}
+		return Math.min(LONGEST_STAY_MILLIS, this.branches / BRANCHES_PER_LOOK * LOOK_MILLIS);
+	}
+
+	private synchronized void leaveAll() {
+		this.busy += this.waiters.size();
+		this.waiters.values().forEach((waiter) -> waiter.woken().complete(Optional.empty()));
+		this.waiters.clear();
+		look();
+	}
+
+	private static long millisSince(long nanos, long now) {
+		return TimeUnit.NANOSECONDS.toMillis(now - nanos);
+	}
+
+	/**
+	 * A branch that waits.
+	 *
+	 * @param since when it began to wait here. No wall clock is compared with that of the
+	 * table, so its step is never woken early
+	 * @param woken completes with its step, or with nothing if it has to be left
+	 */
+	private record Waiter(Step step, long since, CompletableFuture<Optional<Step>> woken) {
+
+		long millisLeft(long now) {
+			return this.step.millis() - millisSince(this.since, now);
+		}
+
+	}
+
+	/** The branches for which the table is read once. */
+	private record Round(Map<String, Waiter> waiters, CompletableFuture<Void> signal) {
+	}
+
+	/**
+	 * What the table says.
+	 *
+	 * @param woken the steps that no longer wait
+	 * @param othersQueue whether other works wait for the limits of the method
+	 */
+	private record View(Next next, Map<String, Step> woken, boolean othersQueue) {
+	}
+
+}
