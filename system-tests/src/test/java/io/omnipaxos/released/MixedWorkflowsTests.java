@@ -83,8 +83,10 @@ class MixedWorkflowsTests {
 		finish("a", old);
 		begin("b", upgraded);
 		begin("c", upgraded);
+		failInBranches(upgraded, old);
 		handOver(upgraded, old);
 		finish("b", upgraded);
+		retryBranches(old);
 
 		upgraded.runWorkflows(true);
 		call(() -> upgraded.start("trip", "trip"));
@@ -101,6 +103,7 @@ class MixedWorkflowsTests {
 		List<String> expected = new ArrayList<>(steps("a", "previous", "today"));
 		expected.addAll(steps("b", "today", "previous"));
 		expected.addAll(steps("c", "today", "previous"));
+		expected.addAll(List.of("previous branches pay", "previous saga refund"));
 		assertThat(this.effects).containsExactlyInAnyOrderElementsOf(expected);
 	}
 
@@ -135,6 +138,20 @@ class MixedWorkflowsTests {
 		await(caller, batch + "-waits", "WAITING approval");
 		await(caller, batch + "-undone", "WAITING approval");
 		await(caller, batch + "-fails", "FAILED");
+	}
+
+	private void failInBranches(WorkNode runner, WorkNode observer) {
+		this.failsOnce.addAll(List.of("branches pay", "saga pay", "saga refund"));
+		List.of("branches", "saga").forEach((id) -> call(() -> runner.start(id, id)));
+		await(observer, "branches", "STUCK");
+		await(observer, "saga", "The step 'refund' failed");
+	}
+
+	private static void retryBranches(WorkNode caller) {
+		List.of("branches", "saga").forEach((id) -> call(() -> caller.retry(id)));
+		call(() -> caller.answer("branches", "approval", APPROVAL));
+		await(caller, "branches", "DONE");
+		await(caller, "saga", "CANCELLED");
 	}
 
 	private static void finish(String batch, WorkNode caller) {

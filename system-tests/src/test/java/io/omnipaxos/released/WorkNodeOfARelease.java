@@ -26,6 +26,7 @@ import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.work.Durable;
+import io.omnipaxos.work.StepFailedException;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.WorkRunner;
 
@@ -166,6 +167,19 @@ public final class WorkNodeOfARelease implements WorkNode {
 			steps.await("approval", Payment.class);
 			steps.run("ship", (key) -> this.effects.accept(id + " ship"));
 			return payment.id() + " " + payment.cents();
+		}
+
+		@Durable(name = "branches")
+		void payWhileWaiting(String id, Steps steps) {
+			steps.all(() -> steps.await("approval", Payment.class),
+					() -> steps.attempts(1).run("pay", (key) -> this.effects.accept(id + " pay")));
+		}
+
+		/** Its refund fails once, so that the other release can complete it. */
+		@Durable(name = "saga", undoOn = StepFailedException.class)
+		void payOrUndo(String id, Steps steps) {
+			steps.attempts(1).onCancel("refund", (key) -> this.effects.accept(id + " refund"));
+			payWhileWaiting(id, steps);
 		}
 
 	}

@@ -40,7 +40,8 @@ class Orders {
 		if (!steps.run("reserve", Reservation.class, (key) -> reserve(order, number)).accepted()) {
 			return Outcome.SOLD_OUT;
 		}
-		String payment = steps.await("payment", String.class, Duration.ofMinutes(10)).orElseThrow(NotPaidException::new);
+		String payment = steps.await("payment", String.class, Duration.ofMinutes(10))
+			.orElseThrow(NotPaidException::new);
 		// A bank that does not answer is asked again, and one that declines is not.
 		steps.timeout(Duration.ofSeconds(30))
 			.failOn(DeclinedException.class)
@@ -48,8 +49,6 @@ class Orders {
 		steps.run("send", (key) -> logger.info("Parcel {}: {} of {}", key, order.quantity(), order.sku()));
 		return Outcome.SENT;
 	}
-
-	
 
 	/**
 	 * Reserves once for each number. If a crash has hidden the answer, another call gets

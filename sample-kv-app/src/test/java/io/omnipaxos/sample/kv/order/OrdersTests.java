@@ -37,8 +37,8 @@ class OrdersTests {
 		.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1), ServerConfig.of(new NodeId(1))))
 		.storage(new MemoryStorageFactory("node-1", 0))
 		.log(TYPE.log())
-.log(ClusterLocks.log())
-.log(WorkRunner.log())
+		.log(ClusterLocks.log())
+		.log(WorkRunner.log())
 		.build();
 
 	private final Replicated<Inventory> inventory = TYPE.on(this.node);
@@ -58,7 +58,7 @@ class OrdersTests {
 	@AfterEach
 	void stop() {
 		this.runner.stop().join();
-this.node.close();
+		this.node.close();
 	}
 
 	@Test
@@ -70,7 +70,8 @@ this.node.close();
 
 	@Test
 	void whatIsNotPaidIsGivenBackOnce() {
-		assertThatThrownBy(() -> this.orders.fulfil(new Order("book", 2), this.steps)).isInstanceOf(NotPaidException.class);
+		assertThatThrownBy(() -> this.orders.fulfil(new Order("book", 2), this.steps))
+			.isInstanceOf(NotPaidException.class);
 		this.steps.cancel();
 
 		assertThat(left()).isEqualTo(10);
@@ -78,7 +79,7 @@ this.node.close();
 
 	@Test
 	void whatIsDeclinedIsGivenBackWithoutAnOperator() {
-				this.runner.add(this.orders);
+		this.runner.add(this.orders);
 		this.runner.start();
 		this.runner.work().start("order-1", Orders::fulfil, new Order("book", 2)).join();
 		this.runner.work().answer("order-1", "payment", "declined").join();
