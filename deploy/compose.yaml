@@ -6,6 +6,8 @@ services:
     image: shop:1
     deploy:
       replicas: 3
+    # An image of spring-boot:build-image reserves about 600 MB, and gives the rest to its heap.
+    mem_limit: 1g
     restart: unless-stopped
     depends_on:
       db:
@@ -14,6 +16,8 @@ services:
       OMNIPAXOS_CLUSTER_DISCOVERY: database
       # Remove this if Flyway or Liquibase creates the tables.
       OMNIPAXOS_STORAGE_JDBC_INITIALIZESCHEMA: always
+      # Docker only restarts a container that has exited. This one exits if the database loses writes, as in a restore.
+      OMNIPAXOS_SHUTDOWN_EXITONFAILURE: "true"
       SPRING_DATASOURCE_URL: jdbc:postgresql://db/shop
       SPRING_DATASOURCE_USERNAME: shop
       SPRING_DATASOURCE_PASSWORD: ${DATABASE_PASSWORD:?}
@@ -30,6 +34,9 @@ services:
       POSTGRES_DB: shop
       POSTGRES_USER: shop
       POSTGRES_PASSWORD: ${DATABASE_PASSWORD:?}
+    # For the storage tool on this machine: database:jdbc:postgresql://127.0.0.1:15432/shop
+    ports:
+      - "127.0.0.1:15432:5432"
     volumes:
       - db:/var/lib/postgresql/data
     # Over TCP, because the server that creates the database at the first start only has a socket.

@@ -64,6 +64,9 @@ spec:
             # Remove this if Flyway or Liquibase creates the tables.
             - name: OMNIPAXOS_STORAGE_JDBC_INITIALIZESCHEMA
               value: "always"
+            # Restarts a pod that has seen writes which the database has lost, without waiting for the liveness probe.
+            - name: OMNIPAXOS_SHUTDOWN_EXITONFAILURE
+              value: "true"
             - name: SPRING_DATASOURCE_URL
               valueFrom:
                 secretKeyRef: { name: shop-database, key: url }
@@ -73,7 +76,8 @@ spec:
             - name: SPRING_DATASOURCE_PASSWORD
               valueFrom:
                 secretKeyRef: { name: shop-database, key: password }
-            # /livez and /readyz, at the port for clients.
+            # /livez and /readyz, at the port for clients. They need spring-boot-starter-actuator. With Spring Security,
+            # permit both paths, or the pods restart without end: see docs/deploy/kubernetes.md.
             - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ADDADDITIONALPATHS
               value: "true"
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
@@ -83,7 +87,6 @@ spec:
             httpGet: { path: /livez, port: http }
             periodSeconds: 2
             failureThreshold: 60
-          # Restarts a pod that has seen writes which the database has lost.
           livenessProbe:
             httpGet: { path: /livez, port: http }
             periodSeconds: 10
@@ -98,6 +101,7 @@ spec:
               # Clients are sent elsewhere before the pod refuses them.
               sleep:
                 seconds: 5
+          # An image of spring-boot:build-image needs about 600Mi besides its heap, and does not start with less.
           resources:
-            requests: { cpu: 500m, memory: 512Mi }
-            limits: { memory: 512Mi }
+            requests: { cpu: 500m, memory: 1Gi }
+            limits: { memory: 1Gi }

@@ -100,7 +100,8 @@ spec:
                 secretKeyRef:
                   name: shop
                   key: secret
-            # /livez and /readyz, at the port for clients.
+            # /livez and /readyz, at the port for clients. They need spring-boot-starter-actuator. With Spring Security,
+            # permit both paths, or the pods restart without end: see docs/deploy/kubernetes.md.
             - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ADDADDITIONALPATHS
               value: "true"
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
@@ -125,9 +126,10 @@ spec:
               # Clients are sent elsewhere before the pod refuses them.
               sleep:
                 seconds: 5
+          # An image of spring-boot:build-image needs about 600Mi besides its heap, and does not start with less.
           resources:
-            requests: { cpu: 500m, memory: 512Mi }
-            limits: { memory: 512Mi }
+            requests: { cpu: 500m, memory: 1Gi }
+            limits: { memory: 1Gi }
           volumeMounts:
             - name: data
               mountPath: /data

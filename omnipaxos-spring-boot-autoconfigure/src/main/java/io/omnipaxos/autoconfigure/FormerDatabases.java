@@ -25,6 +25,7 @@ import io.omnipaxos.autoconfigure.FormerStorage.Kind;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.storage.jdbc.JdbcNodeData;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 
@@ -73,7 +74,7 @@ final class FormerDatabases {
 		}
 		catch (RuntimeException ex) {
 			// As from a data source that needs a tenant, or a URL without a driver.
-			logger.warn("Can't check whether the database of {} has logs: {}", name, ex.toString());
+			logger.warn("Can't check whether the database of {} has logs: {}", name, Passwords.hideIn(ex.toString()));
 			return List.of();
 		}
 	}
@@ -101,7 +102,8 @@ final class FormerDatabases {
 					? clusters(database).stream().filter((cluster) -> hasLogs(database, cluster)).toList() : List.of();
 		}
 		catch (SQLException | StorageException ex) {
-			logger.warn("Can't check whether the database of {} has shared logs: {}", name, ex.getMessage());
+			logger.warn("Can't check whether the database of {} has shared logs: {}", name,
+					Passwords.hideIn(ex.getMessage()));
 			return List.of();
 		}
 	}

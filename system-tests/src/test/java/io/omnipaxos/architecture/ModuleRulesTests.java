@@ -69,10 +69,12 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-storage",
 					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy")), //
 			Map.entry("omnipaxos-log", List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy")), //
+			Map.entry("omnipaxos-node", List.of("io.omnipaxos.core.internal.copy")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("io.omnipaxos.core.internal.copy", "io.omnipaxos.node.internal.backup",
-							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.core.internal.shared",
-							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal")), //
+							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.storage.internal.url",
+							"io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared",
+							"io.omnipaxos.spring.internal")), //
 			Map.entry("omnipaxos-simulation",
 					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",

@@ -21,7 +21,10 @@ import io.omnipaxos.storage.internal.backup.BackupWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.util.MimeTypeUtils;
 
@@ -42,14 +45,30 @@ final class Backups {
 	/** With the shorter ones before it, writes wait for two seconds at most. */
 	private static final Duration LONGEST_PAUSE = Duration.ofMillis(1024);
 
+	private static final String ACCESS = "management.endpoint.omnipaxos.access";
+
+	private static final int FORBIDDEN = 403;
+
 	private static final int CONFLICT = 409;
 
 	private final Semaphore turn = new Semaphore(1);
 
 	private final OmniPaxosNode node;
 
-	Backups(OmniPaxosNode node) {
+	private final boolean allowed;
+
+	Backups(OmniPaxosNode node, boolean allowed) {
 		this.node = node;
+		this.allowed = allowed;
+	}
+
+	/**
+	 * A backup has all data, also sessions. So it needs the endpoint's own setting, and
+	 * not one that opens all endpoints, such as for the levels of loggers.
+	 */
+	static Backups asConfigured(OmniPaxosNode node, Environment environment) {
+		return new Backups(node,
+				Binder.get(environment).bind(ACCESS, Access.class).orElse(Access.READ_ONLY) == Access.UNRESTRICTED);
 	}
 
 	/**
@@ -58,6 +77,11 @@ final class Backups {
 	 * the others
 	 */
 	WebEndpointResponse<?> take(String who, String kind) {
+		if (!this.allowed) {
+			return refused(who, FORBIDDEN,
+					"A backup has all data, so it needs '%s=unrestricted'. Protect the endpoint before you set that"
+						.formatted(ACCESS));
+		}
 		if (!kind.equals("true") && !kind.equals("local")) {
 			return Operations.bad("'backup' must be true, or \"local\" for what this node has if there is no majority");
 		}

@@ -78,14 +78,14 @@ public class OmniPaxosEndpoint {
 	 * @param states replicated states on the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states) {
-		this(node, tickInterval, states, null, null);
+		this(node, tickInterval, states, null, null, new Backups(node, true));
 	}
 
 	OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states,
-			@Nullable NodeHealth health, @Nullable EmptyStartGuard guard) {
+			@Nullable NodeHealth health, @Nullable EmptyStartGuard guard, Backups backups) {
 		this.node = node;
 		this.tickInterval = tickInterval;
-		this.backups = new Backups(node);
+		this.backups = backups;
 		this.operations = new Operations(node, states, guard);
 		this.health = health;
 	}

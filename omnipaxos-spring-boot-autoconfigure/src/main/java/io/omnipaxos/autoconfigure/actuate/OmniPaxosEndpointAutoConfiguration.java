@@ -15,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@link OmniPaxosEndpoint}.
@@ -30,9 +31,10 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	OmniPaxosEndpoint omniPaxosEndpoint(OmniPaxosNode node, OmniPaxosProperties properties,
-			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard) {
+			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
+			Environment environment) {
 		return new OmniPaxosEndpoint(node, properties.tickInterval(), states::stream, watch.health(),
-				guard.getIfAvailable());
+				guard.getIfAvailable(), Backups.asConfigured(node, environment));
 	}
 
 }

@@ -50,7 +50,7 @@ class RemedyManagementConfiguration {
 			EndpointAccessResolver access) {
 		return new Remedies(node, watch.health(),
 				new OmniPaxosEndpoint(node, properties.tickInterval(), Stream::empty, watch.health(),
-						guard.getIfAvailable()),
+						guard.getIfAvailable(), Backups.asConfigured(node, environment)),
 				secretsOf(environment), exposed.getPath(ENDPOINT) != null
 						&& access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED);
 	}

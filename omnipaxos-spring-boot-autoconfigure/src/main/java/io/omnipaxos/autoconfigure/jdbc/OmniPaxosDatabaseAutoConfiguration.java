@@ -139,4 +139,9 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		};
 	}
 
+	@Bean
+	NodeListener omniPaxosExitOnFailure(Environment environment) {
+		return new ExitOnFailure(environment);
+	}
+
 }

@@ -98,7 +98,7 @@ class DatabaseIT {
 	@Test
 	void whatAnAsynchronousStandbyLosesIsReported() throws IOException {
 		this.pods = new DatabasePods(this.directory, this.database.url(), this.ledger);
-		List<SampleNode> witnesses = this.pods.start(2);
+		List<SampleNode> witnesses = this.pods.start(2, "--omnipaxos.shutdown.exit-on-failure=false");
 		SampleNode frozen = witnesses.get(1);
 		this.database.addStandby(false);
 		KvWorkload workload = new KvWorkload(CLIENTS, this.pods.service(), SEED);

@@ -14,7 +14,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1CronJob;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -32,7 +35,8 @@ record Manifests(List<V1Service> services, V1PodDisruptionBudget budget, V1State
 	private static final Path DIRECTORY = Path.of("../deploy/kubernetes").toAbsolutePath().normalize();
 
 	private static final Map<String, Class<?>> KINDS = Map.of("Service", V1Service.class, "PodDisruptionBudget",
-			V1PodDisruptionBudget.class, "StatefulSet", V1StatefulSet.class, "Deployment", V1Deployment.class);
+			V1PodDisruptionBudget.class, "StatefulSet", V1StatefulSet.class, "Deployment", V1Deployment.class, "Job",
+			V1Job.class, "CronJob", V1CronJob.class, "PersistentVolumeClaim", V1PersistentVolumeClaim.class);
 
 	/**
 	 * Reads the manifests.

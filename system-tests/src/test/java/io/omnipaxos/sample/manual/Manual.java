@@ -70,14 +70,6 @@ final class Manual {
 		return found.get(0).text();
 	}
 
-	/**
-	 * Returns a script that defines the storage tool as the manual does, and runs a
-	 * command.
-	 */
-	static String withTool(String command) {
-		return find(Reader.OPERATOR, "docs/advanced/maintenance.md", "omnipaxos()") + "\n" + command;
-	}
-
 	/** Returns the commands that no test can type here. */
 	static List<String> untyped() {
 		return read(ROOT.resolve("system-tests/src/test/resources/untyped-commands.txt")).lines()

@@ -39,6 +39,10 @@ class MovingIT {
 
 	private static final String BACKUP = "docs/operate/backup.md";
 
+	private static final String RESTORE = "docs/operate/restore.md";
+
+	private static final String TOOL = "docs/operate/storage-tool.md";
+
 	private static final String SECRET = "omnipaxos.transport.secret=only-for-this-test-and-long-enough";
 
 	private static DatabaseServer server;
@@ -80,6 +84,8 @@ class MovingIT {
 		firstOrder(start(0).up()).stop();
 
 		type(MOVING, "log database:");
+		assertThat(List.of(type(TOOL, "omnipaxos check"), type(TOOL, "PropertiesLauncher")))
+			.allSatisfy((output) -> assertThat(output).contains("All logs of cluster shop"));
 		assertThat(start(0).refusal()).contains("its logs were moved");
 		Shop shared = inDatabase().up();
 		continues(shared, "tea", "milk");
@@ -168,19 +174,19 @@ class MovingIT {
 		startsOver(shop, token, "TEA", "milk");
 		token = backUpAndLoseAnOrder(shop);
 
-		type(BACKUP, "restore");
+		type(RESTORE, "restore");
 		shop = onDisk(0).up();
 		startsOver(shop, token, "TEA MILK", "rice");
 		token = backUpAndLoseAnOrder(shop);
 
-		type("omnipaxos restore shop.backup file:data/omnipaxos/shop/log");
+		type("java -jar app.jar omnipaxos restore shop.backup file:data/omnipaxos/shop/log");
 		shop = start(0).up();
 		startsOver(shop, token, "TEA MILK RICE", "salt");
 		assertThat(start(1).up().orders()).isEqualTo("tea milk rice salt");
 		token = backUpAndLoseAnOrder(shop);
 
 		FileSystemUtils.deleteRecursively(disk(0));
-		type(BACKUP, "restore");
+		type(RESTORE, "restore");
 		shop = withNodeId(0, 1).up();
 		startsOver(shop, token, "TEA MILK RICE SALT", "oil");
 	}
@@ -189,7 +195,7 @@ class MovingIT {
 	void aBackupIsRestoredIntoMemoryOnlyOnce() throws IOException {
 		long token = backUpAndLoseAnOrder(firstOrder(onNetwork(0, 1, "omnipaxos.cluster.founders=1").up()));
 
-		type("omnipaxos restore shop.backup file:/var/lib/shop --memory");
+		type("java -jar app.jar omnipaxos restore shop.backup file:/var/lib/shop --memory");
 		Shop first = onNetwork(0, 4, files(0)).up();
 		List<Shop> others = List.of(onNetwork(1, 4), onNetwork(2, 4));
 		others.forEach((shop) -> shop.up().votesAmong(3));
@@ -252,9 +258,10 @@ class MovingIT {
 	private String type(String command) {
 		try (Terminal terminal = new Terminal(this.directory,
 				Map.of("FROM_USER", "postgres", "TO_USER", "postgres", "http_proxy", ""))) {
-			return terminal.type(Manual.withTool(command.replace("jdbc:postgresql://db/shop", this.url)
+			return terminal.type(command.replace("jdbc:postgresql://db/shop", this.url)
+				.replaceAll("shop-(\\$\\(date [^)]*\\)|[0-9-]+)\\.backup", "shop.backup")
 				.replace("/var/lib/shop", disk(0).toString())
-				.replace("kv-1:8080", address(0))));
+				.replace("kv-1:8080", address(0)));
 		}
 	}
 

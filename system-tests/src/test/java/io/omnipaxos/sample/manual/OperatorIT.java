@@ -70,8 +70,7 @@ class OperatorIT {
 			node.type("java -jar app.jar --omnipaxos.cluster.nodes=1 --spring.datasource.url=jdbc:h2:file:./data/kv");
 			host(0).type("curl -f -X PUT -d 42 http://kv-1:8080/kv/answer");
 		}
-		assertThat(host(0)
-			.type(Manual.withTool(Manual.find(Reader.OPERATOR, "docs/advanced/maintenance.md", "omnipaxos move"))))
+		assertThat(host(0).type(Manual.find(Reader.OPERATOR, "docs/advanced/maintenance.md", "omnipaxos move")))
 			.contains("Log keyValue: copying 1 ");
 	}
 

@@ -16,10 +16,10 @@ enum Reader {
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
 	OPERATOR("docs/(advanced/(faster-start|maintenance|members)|operate/actuator)\\.md",
-			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/|omnipaxos"),
+			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
-	MOVER("docs/(operate/backup|advanced/moving)\\.md", "omnipaxos |curl ");
+	MOVER("docs/(operate/(backup|restore|storage-tool)|advanced/moving)\\.md", "java |curl ");
 
 	private final Pattern pages;
 

@@ -136,6 +136,11 @@ final class OpenEvents {
 		}
 	}
 
+	/** Closes the events of all effects, which still need later ones. */
+	void closeAll() {
+		this.needs.forEach((effect, need) -> List.copyOf(need.open.keySet()).forEach((event) -> close(effect, event)));
+	}
+
 	/**
 	 * Returns the events that an effect has not processed yet, in order.
 	 * @param end index of the first command after them

@@ -59,6 +59,10 @@ final class Schedules {
 		}
 	}
 
+	void clear() {
+		List.copyOf(this.commands.keySet()).forEach(this::remove);
+	}
+
 	@Nullable Scheduled get(Id id) {
 		return this.commands.get(id);
 	}

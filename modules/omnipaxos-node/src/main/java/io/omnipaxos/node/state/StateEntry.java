@@ -143,6 +143,13 @@ sealed interface StateEntry {
 	record Pause(String effect, boolean paused) implements StateEntry {
 	}
 
+	/**
+	 * Drops all scheduled commands, and closes all open events without their effects. The
+	 * storage tool appends it to the copy of a log for staging.
+	 */
+	record DropPending() implements StateEntry {
+	}
+
 	/** An entry of a newer version that this one may ignore. */
 	record Note() implements StateEntry {
 	}

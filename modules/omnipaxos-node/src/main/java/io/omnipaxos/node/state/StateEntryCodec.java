@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntFunction;
 
+import io.omnipaxos.core.internal.copy.StateFormat;
 import io.omnipaxos.node.state.StateEntry.Cancel;
 import io.omnipaxos.node.state.StateEntry.Closed;
 import io.omnipaxos.node.state.StateEntry.Comparison;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * releases without stamps read as the same number.
  * <p>
  * <b>A kind never changes.</b> A node that reads an unknown kind stops there until it is
- * upgraded, unless the kind is negative, which can be ignored.
+ * upgraded, unless the kind is negative, which can be ignored. {@link StateFormat}
+ * recognises the kinds from -31 to 31.
  */
 final class StateEntryCodec {
 
@@ -53,6 +55,8 @@ final class StateEntryCodec {
 	static final byte NEED = 9;
 
 	static final byte CLOSED = 10;
+
+	static final byte DROP_PENDING = StateFormat.DROP_PENDING;
 
 	static final byte COMPARISON = -1;
 

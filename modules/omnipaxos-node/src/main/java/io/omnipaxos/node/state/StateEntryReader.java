@@ -12,6 +12,7 @@ import java.util.Set;
 import io.omnipaxos.node.state.StateEntry.Cancel;
 import io.omnipaxos.node.state.StateEntry.Closed;
 import io.omnipaxos.node.state.StateEntry.Comparison;
+import io.omnipaxos.node.state.StateEntry.DropPending;
 import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.Holding;
 import io.omnipaxos.node.state.StateEntry.KeepAnswers;
@@ -67,6 +68,7 @@ final class StateEntryReader {
 				case StateEntryCodec.DUE -> new Due(origin(), number(), new Scheduled.Id(number(), (int) number()));
 				case StateEntryCodec.NEED -> new Need(origin(), text(), number(), texts());
 				case StateEntryCodec.CLOSED -> closed();
+				case StateEntryCodec.DROP_PENDING -> new DropPending();
 				case StateEntryCodec.COMPARISON -> new Comparison();
 				case StateEntryCodec.HOLDING -> new Holding(number(), number(), fixed(), fixed());
 				case StateEntryCodec.PAUSE -> pause();

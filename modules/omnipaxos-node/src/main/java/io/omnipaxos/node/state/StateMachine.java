@@ -8,6 +8,7 @@ import java.util.function.Function;
 import io.omnipaxos.node.state.Requests.Request;
 import io.omnipaxos.node.state.StateEntry.Cancel;
 import io.omnipaxos.node.state.StateEntry.Closed;
+import io.omnipaxos.node.state.StateEntry.DropPending;
 import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.KeepAnswers;
 import io.omnipaxos.node.state.StateEntry.Later;
@@ -188,17 +189,13 @@ final class StateMachine<S> {
 			answer = Answer.Given.NOTHING;
 		}
 		else if (entry instanceof TimeReset order) {
-			// Done first, because rescheduled commands are due by this time.
-			setTime(order.time(), order.origin());
-			this.schedules.timeReset(order.time());
-			answer = Answer.Given.NOTHING;
+			answer = resetTime(order);
 		}
 		else if (entry instanceof Later order) {
 			answer = later(index, order);
 		}
 		else if (entry instanceof Cancel order) {
-			this.schedules.cancel(order.name());
-			answer = keep(order.origin(), "");
+			answer = cancel(order);
 		}
 		else if (entry instanceof Due due) {
 			answer = due(index, due);
@@ -212,8 +209,18 @@ final class StateMachine<S> {
 		else if (entry instanceof Closed closed) {
 			answer = closed(index, closed);
 		}
+		else if (entry instanceof DropPending) {
+			dropPending();
+		}
 		this.next = index + 1;
 		return answer;
+	}
+
+	private Answer resetTime(TimeReset order) {
+		// Done first, because rescheduled commands are due by this time.
+		setTime(order.time(), order.origin());
+		this.schedules.timeReset(order.time());
+		return Answer.Given.NOTHING;
 	}
 
 	private Answer later(long index, Later order) {
@@ -224,6 +231,16 @@ final class StateMachine<S> {
 		this.schedules.add(new Scheduled(new Scheduled.Id(index, 0), 0, order.due(), order.name(), type.name(),
 				order.content(), print));
 		return keep(order.origin(), type.name());
+	}
+
+	private Answer cancel(Cancel order) {
+		this.schedules.cancel(order.name());
+		return keep(order.origin(), "");
+	}
+
+	private void dropPending() {
+		this.schedules.clear();
+		this.open.closeAll();
 	}
 
 	/** For a node that receives a state instead of the entry. */

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /** The table with the owner of the data, which has a single row that is written once. */
@@ -28,8 +29,8 @@ final class IdentityTable {
 		NodeIdentity found = read(connection);
 		if (found == null) {
 			String place = connection.getMetaData().getURL();
-			// Parameters after this may contain a password.
-			String name = (place != null) ? place.split("[;?]")[0] : connection.getMetaData().getDatabaseProductName();
+			String name = (place != null) ? Passwords.withoutLogin(place)
+					: connection.getMetaData().getDatabaseProductName();
 			Path file = dialect.file();
 			insert(connection,
 					(file != null) ? NodeIdentity.begin(cluster, node, name, DatabaseFile.beside(file, cluster, node))

@@ -18,6 +18,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,7 +97,8 @@ public final class JdbcNodeData implements NodeData {
 		}
 		catch (SQLException ex) {
 			if (!SqlFailures.isTableMissing(ex)) {
-				logger.warn("Can't check whether {} contains logs of this node: {}", dataSource, ex.getMessage());
+				logger.warn("Can't check whether {} contains logs of this node: {}",
+						Passwords.hideIn(dataSource.toString()), SqlFailures.reasonOf(ex));
 			}
 			return Optional.empty();
 		}

@@ -12,6 +12,7 @@ import java.util.Set;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.storage.internal.url.Passwords;
 
 /** Interprets the errors of databases. */
 final class SqlFailures {
@@ -127,7 +128,7 @@ final class SqlFailures {
 	 * state.
 	 */
 	static String reasonOf(SQLException failure) {
-		String message = String.valueOf(failure.getMessage())
+		String message = Passwords.hideIn(failure.getMessage())
 			.replace("Possible solution: use the recovery tool", "Treat the storage as lost");
 		Throwable root = failure;
 		while (root.getCause() != null) {

@@ -30,7 +30,9 @@ record Arguments(List<String> words, Map<String, String> options) {
 
 	static final String MEMORY = "--memory";
 
-	private static final Set<String> WITH_VALUE = Set.of(CLUSTER, NODE);
+	static final String CONFIRM = "--confirm";
+
+	private static final Set<String> WITH_VALUE = Set.of(CLUSTER, NODE, CONFIRM);
 
 	/** Accepts {@code --cluster=shop} and {@code --cluster shop}. */
 	static Arguments of(String... typed) {

@@ -1,5 +1,6 @@
 package io.omnipaxos.storage.tool;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -15,6 +17,7 @@ import io.omnipaxos.storage.file.FileNodeData;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.storage.jdbc.H2Recovery;
 import io.omnipaxos.storage.jdbc.JdbcNodeData;
 import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
@@ -37,6 +40,8 @@ record Place(String text, Login login) {
 	private static final String H2 = "jdbc:h2:";
 
 	private static final long LEAST_ROOM = 16L << 20;
+
+	private static final int MAX_NEIGHBOURS = 20;
 
 	Place {
 		if (!isNamedBy(text) || text.endsWith(":")) {
@@ -61,9 +66,27 @@ record Place(String text, Login login) {
 	/** Opens existing data, and creates nothing. */
 	NodeData open() {
 		if (!isDatabase() && !Files.isDirectory(directory())) {
-			throw new StorageException("There is no directory " + directory().toAbsolutePath(), null);
+			throw new StorageException(
+					"There is no directory %s%s".formatted(directory().toAbsolutePath(), neighbours()), null);
 		}
 		return open(null);
+	}
+
+	/** Names the directories at the point where the path stops to exist. */
+	private String neighbours() {
+		Path parent = existing(directory().toAbsolutePath().normalize());
+		List<String> names = Stream.ofNullable(parent.toFile().listFiles(File::isDirectory))
+			.flatMap(Stream::of)
+			.map(File::getName)
+			.filter((name) -> !name.startsWith("."))
+			.sorted()
+			.toList();
+		if (names.isEmpty()) {
+			return "";
+		}
+		return ". %s has these directories: %s%s".formatted(parent,
+				String.join(", ", names.subList(0, Math.min(names.size(), MAX_NEIGHBOURS))),
+				(names.size() > MAX_NEIGHBOURS) ? ", and more" : "");
 	}
 
 	/**
@@ -216,7 +239,7 @@ record Place(String text, Login login) {
 
 	@Override
 	public String toString() {
-		return Passwords.in(List.of(this.text), List.of()).hide(this.text);
+		return Passwords.hideIn(this.text);
 	}
 
 }

@@ -3,10 +3,13 @@ package io.omnipaxos.storage.tool;
 import java.util.List;
 import java.util.Map;
 
+import javax.sql.DataSource;
+
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +48,24 @@ final class SharedPlace implements AutoCloseable {
 
 	/**
 	 * Names existing logs.
-	 * @param cluster name that the user has given
+	 * @param cluster name that the user has given, or {@code null} for the only one there
 	 */
 	static SharedPlace source(String text, Login login, @Nullable String cluster) {
-		if (cluster == null) {
-			throw unnamed();
+		return new SharedPlace(text, login, (cluster != null) ? cluster : onlyCluster(text, login), false);
+	}
+
+	private static String onlyCluster(String text, Login login) {
+		try (SharedPlace any = new SharedPlace(text, login, UNNAMED, false)) {
+			List<String> clusters = any.storage.clusters();
+			if (clusters.isEmpty()) {
+				throw new StorageException("There are no logs in %s. Check the URL".formatted(any.database), null);
+			}
+			if (clusters.size() > 1) {
+				throw new IllegalArgumentException(
+						"The database has the logs of the clusters %s. Add --cluster=NAME".formatted(clusters));
+			}
+			return clusters.get(0);
 		}
-		return new SharedPlace(text, login, cluster, false);
 	}
 
 	/**
@@ -62,15 +76,12 @@ final class SharedPlace implements AutoCloseable {
 	 */
 	static SharedPlace target(String text, Login login, @Nullable String cluster, String ofSource) {
 		if (cluster == null && ofSource.equals(UNNAMED)) {
-			throw unnamed();
+			throw new IllegalArgumentException(
+					"A database may have the logs of several clusters. Add --cluster=NAME, with"
+							+ " the value of omnipaxos.cluster.name, or else that of spring.application.name. Health shows it as"
+							+ " 'cluster'");
 		}
 		return new SharedPlace(text, login, (cluster != null) ? cluster : ofSource, true);
-	}
-
-	private static IllegalArgumentException unnamed() {
-		return new IllegalArgumentException("A database may have the logs of several clusters. Add --cluster=NAME, with"
-				+ " the value of omnipaxos.cluster.name, or else that of spring.application.name. Health shows it as"
-				+ " 'cluster'");
 	}
 
 	String cluster() {
@@ -80,6 +91,15 @@ final class SharedPlace implements AutoCloseable {
 	/** Returns whether a name in a backup or storage may be that of this cluster. */
 	boolean mayBeNamed(String name) {
 		return name.equals(this.cluster) || name.equals(UNNAMED);
+	}
+
+	/** Returns the host and name of the database, as its URL has them. */
+	String address() {
+		return Passwords.withoutLogin(this.database.text()).replaceFirst("^jdbc:(\\w+:)+//|^jdbc:\\w+:", "");
+	}
+
+	DataSource dataSource() {
+		return this.database.dataSource(false);
 	}
 
 	JdbcSharedStorage storage() {
@@ -97,7 +117,8 @@ final class SharedPlace implements AutoCloseable {
 		}
 		if (logs.containsKey(SharedLog.INCOMPLETE_COPY)) {
 			throw new StorageException(
-					"A restore or move to %s is not complete. Wait for it, or repeat its command".formatted(this),
+					"A restore, move or 'staging' of %s is not complete. Wait for it, or repeat its command"
+						.formatted(this),
 					null);
 		}
 		return logs;

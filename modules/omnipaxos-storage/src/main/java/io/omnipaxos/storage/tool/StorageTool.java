@@ -2,11 +2,14 @@ package io.omnipaxos.storage.tool;
 
 import java.io.File;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.logging.LogManager;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.internal.shared.SharedLog;
@@ -17,11 +20,14 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.url.Passwords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Command line tool that shows, checks, backs up, restores and moves logs. Without
  * arguments, it lists its commands. A node has to be stopped while the tool uses its
- * storage.
+ * storage. A Spring Boot application runs the tool instead of itself if its first
+ * argument is {@code omnipaxos}.
  */
 public final class StorageTool {
 
@@ -32,6 +38,7 @@ public final class StorageTool {
 			check FILE         checks a backup, and shows its logs
 			restore FILE TO    restores a backup as a new history, to an empty place
 			move FROM TO       moves the logs to an empty place, in which their history continues
+			staging TO         drops workflows, sessions, timers and pending effects from a copy of a 'database:'
 			cancel FROM        undoes an incomplete move, so that the application starts from here again
 			alone STORAGE [NAME]  if the majority is lost permanently: shows what may be missing, or creates the \
 			new cluster NAME with this node alone
@@ -41,8 +48,9 @@ public final class StorageTool {
 			  database:jdbc:...   the database of instances with omnipaxos.cluster.discovery=database
 			The user and password of a database are taken from FROM_USER, FROM_PASSWORD, TO_USER and TO_PASSWORD.
 
-			--cluster=NAME   the cluster in a 'database:', or the name that it gets in TO
+			--cluster=NAME   the cluster in a 'database:' that has several, or the name that it gets in TO
 			--node=ID        the node that gets the logs of a backup or a 'database:', 1 by default
+			--confirm=HOST/DATABASE  names the database a second time, without which 'staging' changes nothing
 			--replace        deletes the logs that the cluster has in the 'database:' TO
 			--memory         restores for a cluster in memory: TO only serves its first node, and keeps no vote
 			--alone          moves to a 'database:' although other nodes of the cluster may have more entries""";
@@ -61,6 +69,8 @@ public final class StorageTool {
 	 * command.
 	 */
 	public static void main(String[] args) {
+		// PostgreSQL's driver logs a URL that it can't parse, with its password.
+		LogManager.getLogManager().reset();
 		System.exit(new StorageTool(System.out, System.getenv()).run(args));
 	}
 
@@ -73,13 +83,22 @@ public final class StorageTool {
 			return 2;
 		}
 		catch (IllegalArgumentException | StorageException ex) {
-			List<String> known = Stream.of("FROM", "TO")
-				.map((side) -> Login.of(side, this.environment).password())
-				.filter(Objects::nonNull)
-				.toList();
-			this.out.println(Passwords.in(List.of(args), known).hide(ex.getMessage()));
-			return 1;
+			return fail(ex.getMessage(), args);
 		}
+		catch (RuntimeException ex) {
+			// The JVM would print the message of a driver as it is.
+			StringWriter trace = new StringWriter();
+			ex.printStackTrace(new PrintWriter(trace));
+			return fail(trace.toString(), args);
+		}
+	}
+
+	private int fail(@Nullable String message, String... args) {
+		List<String> known = Stream.of("FROM", "TO")
+			.flatMap((side) -> Stream.ofNullable(Login.of(side, this.environment).password()))
+			.toList();
+		this.out.println(Passwords.in(List.of(args), known).hide(message));
+		return 1;
 	}
 
 	/** Returns whether there is such a command. */
@@ -95,6 +114,9 @@ public final class StorageTool {
 		}
 		else if (typed.is("move", 2)) {
 			move(typed);
+		}
+		else if (typed.is("staging", 1)) {
+			staging(typed);
 		}
 		else if (typed.is("cancel", 1)) {
 			cancel(typed);
@@ -181,6 +203,17 @@ public final class StorageTool {
 		else {
 			typed.allow(Arguments.CLUSTER);
 			new Move(this.out, place(typed.get(1), "FROM"), place(typed.get(2), "TO"), typed.cluster()).run();
+		}
+	}
+
+	private void staging(Arguments typed) {
+		if (!SharedPlace.isNamedBy(typed.get(1))) {
+			throw new IllegalArgumentException("'staging' changes a copy of the database that instances share. Name it"
+					+ " as in database:jdbc:postgresql://staging-db/shop. Restore a backup file to that database first");
+		}
+		typed.allow(Arguments.CLUSTER, Arguments.CONFIRM);
+		try (SharedPlace copy = SharedPlace.source(typed.get(1), Login.of("TO", this.environment), typed.cluster())) {
+			new Staging(this.out, copy).run(typed.options().get(Arguments.CONFIRM));
 		}
 	}
 

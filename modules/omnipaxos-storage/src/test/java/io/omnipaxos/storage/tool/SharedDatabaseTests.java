@@ -240,14 +240,15 @@ class SharedDatabaseTests {
 	}
 
 	@Test
-	void theNameOfAClusterIsNeverGuessed() throws IOException {
+	void aClusterHasToBeNamedInATargetButNotAsTheOnlyOneOfASource() throws IOException {
 		String unnamed = this.after.place(1);
 		succeeds("restore", this.before.backup(1, this.directory.resolve("backup")), unnamed, "--cluster=omnipaxos");
 
 		this.tool.refuses("Add --cluster=NAME", "move", unnamed, database());
-		this.tool.refuses("Add --cluster=NAME", "show", database());
 		succeeds("move", unnamed, database(), SHOP);
 		assertThat(this.tool.output()).contains("omnipaxos.cluster.name=shop");
+		succeeds("show", database());
+		assertThat(this.tool.output()).contains("All logs of cluster shop");
 	}
 
 	private String ordersInTheDatabase() {

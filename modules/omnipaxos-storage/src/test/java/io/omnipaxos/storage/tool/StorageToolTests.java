@@ -83,6 +83,14 @@ class StorageToolTests {
 		this.tool.refuses("There is no directory", "show", "file:~log");
 	}
 
+	@Test
+	void aMissingDirectoryIsNamedWithThoseThatExistInstead() {
+		TypedTool.twoLogs(this.directory.resolve("com.example.votes"));
+
+		this.tool.refuses(this.directory + " has these directories: com.example.votes", "show",
+				"file:" + this.directory.resolve("shop/log"));
+	}
+
 	/** Drivers include it in their messages. */
 	@ParameterizedTest
 	@ValueSource(strings = { "jdbc:nosuch:kv;USER=sa;PASSWORD=hunter2", "jdbc:nosuch://sa:hunter2@kv/db",

@@ -19,9 +19,9 @@ final class LogMovedException extends StorageException {
 	/** Returns the logs of the cluster, unless they were moved or have not arrived. */
 	static Map<String, SharedLog> unlessMoved(Map<String, SharedLog> logs) {
 		if (logs.containsKey(SharedLog.INCOMPLETE_COPY)) {
-			throw new StorageException(("A restore or move of this cluster's logs to the database is not complete."
-					+ " Wait for it, or repeat its command. To start without these logs, delete the cluster's row '%s'"
-					+ " from omnipaxos_shared_log")
+			throw new StorageException(("A restore, move or 'staging' of this cluster's logs is not complete."
+					+ " Wait for it, or repeat its command. To give up a restore or move, and start without these logs,"
+					+ " delete the cluster's row '%s' from omnipaxos_shared_log")
 				.formatted(SharedLog.INCOMPLETE_COPY), null);
 		}
 		for (SharedLog log : logs.values()) {
