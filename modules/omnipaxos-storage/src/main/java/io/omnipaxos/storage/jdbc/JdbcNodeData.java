@@ -92,7 +92,8 @@ public final class JdbcNodeData implements NodeData {
 	private static Optional<NodeIdentity> ask(DataSource dataSource) {
 		try (LentConnection lent = new LentConnection(dataSource.getConnection())) {
 			lent.setAutoCommit(true);
-			NodeIdentity owner = IdentityTable.read(lent.connection());
+			NodeIdentity owner = Sql.hasTable(lent.connection(), "omnipaxos_identity")
+					? IdentityTable.read(lent.connection()) : null;
 			return (owner == null || LogRow.used(lent.connection()).isEmpty()) ? Optional.empty() : Optional.of(owner);
 		}
 		catch (SQLException ex) {

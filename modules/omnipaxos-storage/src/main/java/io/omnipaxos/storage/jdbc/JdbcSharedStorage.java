@@ -1,19 +1,13 @@
 package io.omnipaxos.storage.jdbc;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
@@ -53,6 +47,17 @@ public final class JdbcSharedStorage implements SharedStorage {
 	 * first instance starts.
 	 */
 	private static final String UNCLAIMED = "omnipaxos.unclaimed";
+
+	private static final String REGISTER = "insert into omnipaxos_shared_log (cluster_name, log_name, log_id,"
+			+ " format_version, snapshot_id, snapshot_first, snapshot_position, snapshot_header) ";
+
+	/** Inserts all rows or none, like the other one, but without an error. */
+	private static final String REGISTER_IN_TURN = SharedSchema.IN_TURN + """
+			with fresh (cluster_name, log_name, log_id, version, id, first, last, header) as (values %s)
+			""" + REGISTER
+			+ """
+					select cluster_name, log_name, log_id, version, id::bigint, first::bigint, last::bigint, header::bytea
+					from fresh where not exists (select 1 from fresh join omnipaxos_shared_log using (cluster_name, log_name))""";
 
 	private static final String PUBLISH = """
 			update omnipaxos_shared_log
@@ -95,35 +100,26 @@ public final class JdbcSharedStorage implements SharedStorage {
 
 	/** Creates the tables that are missing. Several instances may do so at once. */
 	public void createTables() {
-		this.connection.write("The tables of the logs can't be created", (session) -> {
-			for (String statement : script(session.script()).split(";", -1)) {
-				if (!statement.isBlank()) {
-					create(session, statement);
-				}
-			}
-			return this;
-		});
+		this.connection.write("The tables of the logs can't be created", SharedSchema::createMissing);
 	}
 
-	/** PostgreSQL fails if another session creates the table at the same time. */
-	private static void create(Session session, String statement) throws SQLException {
-		try {
-			session.change(statement);
-		}
-		catch (SQLException ex) {
-			if (!Set.of("23505", "42P07", "42710").contains(String.valueOf(ex.getSQLState()))) {
-				throw ex;
-			}
-		}
+	/**
+	 * Checks that the database runs the statements of an instance, without changing it.
+	 * @throws StorageException if it does not, or is unavailable
+	 */
+	public void tryOut() {
+		this.connection.write("The database can't keep the logs", SharedSchema::tryOut);
 	}
 
-	private static String script(String name) {
-		try (InputStream in = Objects.requireNonNull(JdbcSharedStorage.class.getResourceAsStream(name), name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	/** Returns the schemas with these tables that the connection does not use. */
+	public List<OtherSchema> otherSchemas() {
+		return this.connection.read("The schemas can't be read", SharedSchema::others);
+	}
+
+	/** Returns those of the {@link #otherSchemas()} that have logs of this cluster. */
+	public List<OtherSchema> otherSchemasWithLogs() {
+		return this.connection.read("The schemas can't be read",
+				(session) -> SharedSchema.withLogsOf(session, this.cluster));
 	}
 
 	/** Returns why commits are not durable in this database, or {@code null}. */
@@ -138,15 +134,7 @@ public final class JdbcSharedStorage implements SharedStorage {
 	public static boolean isIn(DataSource dataSource) throws SQLException {
 		try (LentConnection lent = new LentConnection(dataSource.getConnection())) {
 			lent.setAutoCommit(true);
-			try (Statement statement = lent.connection().createStatement()) {
-				return statement.execute("select 1 from omnipaxos_shared_log where 1 = 0");
-			}
-		}
-		catch (SQLException ex) {
-			if (SqlFailures.isTableMissing(ex)) {
-				return false;
-			}
-			throw ex;
+			return Sql.hasTable(lent.connection(), "omnipaxos_shared_log");
 		}
 	}
 
@@ -250,9 +238,10 @@ public final class JdbcSharedStorage implements SharedStorage {
 						SharedFormat.header(snapshot)));
 			}
 		}
-		return logs.isEmpty() || session.insert("insert into omnipaxos_shared_log (cluster_name, log_name, log_id,"
-				+ " format_version, snapshot_id, snapshot_first, snapshot_position, snapshot_header) values "
-				+ String.join(", ", rows), values.toArray());
+		String all = String.join(", ", rows);
+		return logs.isEmpty() || session.insert(
+				(session.sql() == SharedSql.POSTGRESQL) ? REGISTER_IN_TURN.formatted(all) : REGISTER + "values " + all,
+				values.toArray());
 	}
 
 	@Override
@@ -382,6 +371,15 @@ public final class JdbcSharedStorage implements SharedStorage {
 	@Override
 	public void close() {
 		this.connection.close();
+	}
+
+	/**
+	 * A schema of PostgreSQL with the tables of shared logs.
+	 *
+	 * @param name its name, quoted as a statement needs it
+	 * @param hidden whether it is in the search path, after another one with such tables
+	 */
+	public record OtherSchema(String name, boolean hidden) {
 	}
 
 }

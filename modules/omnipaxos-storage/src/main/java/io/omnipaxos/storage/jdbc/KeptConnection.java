@@ -15,8 +15,7 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
 
 /**
  * A connection for shared logs, on which each statement commits on its own. It is kept
- * until it fails, because callers that wait for a log may hold all others of the pool.
- * For one thread.
+ * until it fails. For one thread.
  * <p>
  * It has a network timeout and no query timeout: PostgreSQL makes a cancelled commit
  * visible although its synchronous standby lacks it.
@@ -26,8 +25,6 @@ final class KeptConnection implements AutoCloseable {
 	private static final int FIRST_TIMEOUT_MILLIS = 10_000;
 
 	private static final int MAX_TIMEOUT_MILLIS = 320_000;
-
-	private static final String READ_ONLY = "25006";
 
 	private final DataSource dataSource;
 
@@ -47,7 +44,8 @@ final class KeptConnection implements AutoCloseable {
 
 	/** Returns the exception for a server that is not the primary. */
 	static SQLException standby() {
-		return new SQLException("the server is a read-only replica, and may be behind its primary", READ_ONLY);
+		return new SQLException("the server is a read-only replica, and may be behind its primary",
+				SqlFailures.READ_ONLY);
 	}
 
 	<T> T read(String what, Work<T> work) {
@@ -135,7 +133,7 @@ final class KeptConnection implements AutoCloseable {
 
 	/** The pool would otherwise return the same connection to a replica again. */
 	private static void release(Session open, SQLException failure) {
-		if (READ_ONLY.equals(failure.getSQLState())) {
+		if (SqlFailures.isReadOnly(failure)) {
 			try {
 				open.connection().abort(Runnable::run);
 			}
@@ -184,15 +182,19 @@ final class KeptConnection implements AutoCloseable {
 			return Sql.change(connection(), change, parameters);
 		}
 
-		/** Inserts rows, and returns {@code false} instead if a key is taken. */
+		/** Inserts rows, and returns whether there were any, and no key was taken. */
 		boolean insert(String insert, Object... parameters) throws SQLException {
+			return insertUnlessTaken(insert, parameters) > 0;
+		}
+
+		/** Inserts rows, and returns how many, or -1 if a key is taken. */
+		int insertUnlessTaken(String insert, Object... parameters) throws SQLException {
 			try {
-				change(insert, parameters);
-				return true;
+				return Sql.lastChange(connection(), insert, parameters);
 			}
 			catch (SQLException ex) {
 				if ("23505".equals(ex.getSQLState()) || "23000".equals(ex.getSQLState())) {
-					return false;
+					return -1;
 				}
 				throw ex;
 			}

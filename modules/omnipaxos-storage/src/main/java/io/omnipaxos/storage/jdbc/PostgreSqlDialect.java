@@ -24,7 +24,9 @@ final class PostgreSqlDialect implements Dialect {
 	}
 
 	static PostgreSqlDialect of(Connection connection) throws SQLException {
-		boolean forces = "on".equals(ask(connection, "show fsync"));
+		// Neon runs without fsync, as other servers keep its log.
+		boolean forces = Sql.isTrue(connection, "select current_setting('fsync') = 'on'"
+				+ " or coalesce(current_setting('neon.timeline_id', true), '') <> ''");
 		return new PostgreSqlDialect(forces ? null : "the PostgreSQL server runs with fsync = off");
 	}
 

@@ -145,7 +145,7 @@ final class SharedBatches {
 	/** H2 has no queue. A writer that has lost a position tries the next one at once. */
 	private static boolean appendAtEnd(Session session, Object[] parameters) throws SQLException {
 		for (int attempt = 0; attempt < Anchor.WINDOW; attempt++) {
-			if (session.insert("insert" + INTO + NEXT, parameters)) {
+			if (session.insertUnlessTaken("insert" + INTO + NEXT, parameters) >= 0) {
 				return true;
 			}
 		}

@@ -11,9 +11,9 @@ enum SharedSql {
 
 	POSTGRESQL("cast(extract(epoch from clock_timestamp()) * 1000 as bigint)", "pg_is_in_recovery()"),
 
-	/** Also for MariaDB. */
+	/** Also for MariaDB. A reader of Aurora only has the second of the two flags. */
 	MYSQL("timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)) div 1000",
-			"concat(@@read_only) not in ('0', 'OFF')"),
+			"(concat(@@read_only) not in ('0', 'OFF') or concat(@@innodb_read_only) not in ('0', 'OFF'))"),
 
 	H2("cast(extract(epoch from current_timestamp) * 1000 as bigint)", "false");
 

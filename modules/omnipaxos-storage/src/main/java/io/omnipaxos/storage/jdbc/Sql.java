@@ -38,6 +38,41 @@ final class Sql {
 		}
 	}
 
+	/**
+	 * Sends several statements at once, and returns how many rows the last one changes.
+	 */
+	static int lastChange(Connection connection, String statements, @Nullable Object... parameters)
+			throws SQLException {
+		try (PreparedStatement statement = prepare(connection, statements, parameters)) {
+			int changed = 0;
+			boolean hasRows = statement.execute();
+			while (hasRows || statement.getUpdateCount() >= 0) {
+				changed = hasRows ? 0 : statement.getUpdateCount();
+				hasRows = statement.getMoreResults();
+			}
+			return changed;
+		}
+	}
+
+	/**
+	 * Returns whether statements find a table. PostgreSQL is asked in a way that leaves
+	 * no error in its log.
+	 */
+	static boolean hasTable(Connection connection, String table) throws SQLException {
+		if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+			return isTrue(connection, "select to_regclass('%s') is not null".formatted(table));
+		}
+		try {
+			return rows(connection, "select 1 from %s where 1 = 0".formatted(table), (row) -> true).isEmpty();
+		}
+		catch (SQLException ex) {
+			if (SqlFailures.isTableMissing(ex)) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
 	private static <T> List<T> all(ResultSet rows, Row<T> row) throws SQLException {
 		List<T> found = new ArrayList<>();
 		while (rows.next()) {

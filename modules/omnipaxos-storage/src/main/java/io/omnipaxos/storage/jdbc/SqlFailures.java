@@ -17,6 +17,9 @@ import io.omnipaxos.storage.internal.url.Passwords;
 /** Interprets the errors of databases. */
 final class SqlFailures {
 
+	/** SQL state for a write on a server that only reads. */
+	static final String READ_ONLY = "25006";
+
 	private static final int PROBE_SECONDS = 1;
 
 	/**
@@ -29,22 +32,26 @@ final class SqlFailures {
 	/**
 	 * SQL states after which a retry may succeed: connection errors, shutdowns,
 	 * serialization failures, lock timeouts (H2, PostgreSQL), cancelled statements
-	 * (PostgreSQL, MariaDB), too many connections, and read-only PostgreSQL servers, such
-	 * as a standby before it is promoted.
+	 * (PostgreSQL, MariaDB), and too many connections.
 	 */
-	private static final Set<String> PASSING = Set.of("08", "57P0", "40", "HYT0", "55P03", "57014", "70100", "53300",
-			"25006");
+	private static final Set<String> PASSING = Set.of("08", "57P0", "40", "HYT0", "55P03", "57014", "70100", "53300");
 
 	/**
-	 * Errors of MySQL and MariaDB with a general SQL state: lock timeouts, servers or
-	 * engines that are read-only, and queries that exceed {@code max_execution_time}.
+	 * Errors of MySQL and MariaDB with a general SQL state: lock timeouts, and queries
+	 * that exceed {@code max_execution_time}.
 	 */
-	private static final Set<Integer> PASSING_IN_INNODB = Set.of(1205, 1290, 1836, 3024);
+	private static final Set<Integer> PASSING_IN_INNODB = Set.of(1205, 3024);
+
+	/** Their errors for tables, servers and engines that are read-only. */
+	private static final Set<Integer> READ_ONLY_IN_INNODB = Set.of(1036, 1290, 1836, 1874);
 
 	/**
 	 * SQL states for a missing table: the standard one, and those of H2 and PostgreSQL.
 	 */
 	private static final Set<String> MISSING_TABLE = Set.of("42S02", "42S03", "42S04", "42P01");
+
+	/** States and codes for a missing table in SQL Server and Oracle. */
+	private static final Set<String> MISSING_TABLE_CODES = Set.of("S0002/208", "42000/942");
 
 	private SqlFailures() {
 	}
@@ -59,8 +66,13 @@ final class SqlFailures {
 	private static boolean isPassingState(SQLException failure) {
 		return failure instanceof SQLNonTransientConnectionException
 				|| failure instanceof SQLTransientConnectionException || failure instanceof SQLRecoverableException
-				|| PASSING_IN_INNODB.contains(failure.getErrorCode())
+				|| isReadOnly(failure) || PASSING_IN_INNODB.contains(failure.getErrorCode())
 				|| PASSING.stream().anyMatch((prefix) -> hasState(failure, prefix));
+	}
+
+	/** Returns whether the server only reads, as a standby does before it is promoted. */
+	static boolean isReadOnly(SQLException failure) {
+		return hasState(failure, READ_ONLY) || READ_ONLY_IN_INNODB.contains(failure.getErrorCode());
 	}
 
 	/** Same as above, and also checks whether the connection is still usable. */
@@ -107,7 +119,8 @@ final class SqlFailures {
 
 	static boolean isTableMissing(SQLException failure) {
 		String state = failure.getSQLState();
-		return state != null && MISSING_TABLE.contains(state);
+		return state != null && (MISSING_TABLE.contains(state)
+				|| MISSING_TABLE_CODES.contains(state + "/" + failure.getErrorCode()));
 	}
 
 	/** Returns an exception with the failed operation and, if known, the remedy. */

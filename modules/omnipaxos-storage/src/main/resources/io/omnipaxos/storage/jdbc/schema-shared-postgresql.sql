@@ -42,3 +42,39 @@ create table if not exists omnipaxos_shared_instance (
 	facts bytea not null,
 	primary key (cluster_name, node_id)
 );
+
+-- Workflows that transactions have started, until the log has them
+create table if not exists omnipaxos_work_start (
+	start_key char(36) not null primary key,
+	cluster_name varchar(1000) not null,
+	process_key char(36) not null,
+	created_at bigint not null,
+	content text not null
+);
+
+-- The results of transactional steps, for seven days
+create table if not exists omnipaxos_work_step (
+	step_key char(36) not null primary key,
+	cluster_name varchar(1000) not null,
+	work_id varchar(1800) not null,
+	created_at bigint not null,
+	content text
+);
+
+-- How far each projection has come
+create table if not exists omnipaxos_projection (
+	name varchar(100) not null primary key,
+	next_index bigint not null,
+	history varchar(500),
+	written_by varchar(500)
+);
+
+-- The events that projections have skipped
+create table if not exists omnipaxos_skipped_event (
+	name varchar(100) not null,
+	event varchar(50) not null,
+	content varchar(4000) not null,
+	reason varchar(4000) not null,
+	skipped_at timestamp not null,
+	primary key (name, event)
+);

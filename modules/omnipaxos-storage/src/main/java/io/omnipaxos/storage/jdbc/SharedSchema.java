@@ -1,0 +1,119 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.omnipaxos.core.internal.shared.Anchor;
+import io.omnipaxos.core.internal.shared.SharedStorage.Append;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
+import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+
+/** Creates the tables of shared logs, and checks that a database can run them. */
+final class SharedSchema {
+
+	/**
+	 * Makes instances that start together take turns, as PostgreSQL logs an error for
+	 * each conflict. The lock ends with the statements that are sent with it. No log uses
+	 * this key, and the tables of projections and workflows are created under it, too.
+	 */
+	static final String IN_TURN = "select pg_advisory_xact_lock(-7001); ";
+
+	private static final List<String> TABLES = Stream.of("log", "batch", "snapshot", "instance")
+		.map("omnipaxos_shared_"::concat)
+		.toList();
+
+	private static final String OTHER_SCHEMAS = """
+			select quote_ident(nspname), nspname = any(current_schemas(false))
+			from pg_class c join pg_namespace n on n.oid = relnamespace
+			where relname = 'omnipaxos_shared_log' and relkind = 'r' and not pg_table_is_visible(c.oid)
+			and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') order by nspname""";
+
+	private SharedSchema() {
+	}
+
+	/**
+	 * Creates the tables that the session does not find. On its own, "if not exists" only
+	 * looks into the first schema of PostgreSQL's search path, and would hide the tables
+	 * in a later one.
+	 */
+	static boolean createMissing(Session session) throws SQLException {
+		List<String> statements = List.of(script(session.script()).split(";", -1));
+		for (String table : TABLES) {
+			if (!Sql.hasTable(session.connection(), table)) {
+				create(session, statements.stream().filter((one) -> one.contains(table)).findFirst().orElseThrow());
+			}
+		}
+		return true;
+	}
+
+	private static void create(Session session, String statement) throws SQLException {
+		try {
+			Sql.lastChange(session.connection(),
+					(session.sql() == SharedSql.POSTGRESQL) ? IN_TURN + statement : statement);
+		}
+		catch (SQLException ex) {
+			// A migration may create the table at the same time.
+			if (!Set.of("23505", "42P07", "42710").contains(String.valueOf(ex.getSQLState()))) {
+				throw ex;
+			}
+		}
+	}
+
+	private static String script(String name) {
+		try (InputStream in = Objects.requireNonNull(SharedSchema.class.getResourceAsStream(name), name)) {
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	/** Runs the statements of an instance on a log that does not exist. */
+	static boolean tryOut(Session session) throws SQLException {
+		for (String table : TABLES) {
+			session.change("insert into %1$s select * from %1$s where 1 = 0".formatted(table));
+			session.change("delete from %s where 1 = 0".formatted(table));
+		}
+		session.change("update omnipaxos_shared_log set moved = null where 1 = 0");
+		session.change("update omnipaxos_shared_instance set renewed_at = 0 where 1 = 0");
+		Anchor none = Anchor.origin(0);
+		SharedBatches.append(session, List.of(new Append(none, 1, List.of())));
+		if (Sql.isTrue(session.connection(), "select " + session.sql().standby())) {
+			throw new SQLException("a write has succeeded, but a query was answered by a read-only server. Connect to"
+					+ " the primary, and not through a proxy that sends queries to replicas");
+		}
+		SharedBatches.read(session, List.of(none));
+		return true;
+	}
+
+	/** Returns the schemas of PostgreSQL with logs that the session does not find. */
+	static List<OtherSchema> withLogsOf(Session session, String cluster) throws SQLException {
+		List<OtherSchema> found = new ArrayList<>();
+		if (session.sql() == SharedSql.POSTGRESQL) {
+			for (OtherSchema schema : others(session)) {
+				if (Sql.isTrue(session.connection(),
+						"select count(*) > 0 from %s.omnipaxos_shared_log where cluster_name = ? and moved is null"
+							.formatted(schema.name()),
+						cluster)) {
+					found.add(schema);
+				}
+			}
+		}
+		return found;
+	}
+
+	/** Returns the schemas of PostgreSQL with tables that the session does not find. */
+	static List<OtherSchema> others(Session session) throws SQLException {
+		return (session.sql() != SharedSql.POSTGRESQL) ? List.of()
+				: session.rows(OTHER_SCHEMAS, (row) -> new OtherSchema(row.getString(1), row.getBoolean(2)));
+	}
+
+}
