@@ -53,6 +53,9 @@ final class Attempt {
 
 	private final String key;
 
+	/** Lets the next transactional step begin. */
+	private final Runnable release;
+
 	private final long begun = System.nanoTime();
 
 	/** By the clock of the works, which tests can move. */
@@ -73,7 +76,8 @@ final class Attempt {
 	/** What the step has returned, by its JSON, if its type would not restore it. */
 	private final Map<String, Object> unreadable = new ConcurrentHashMap<>();
 
-	private Attempt(Journal journal, Branch branch, String name, Options options, Step running) {
+	private Attempt(Journal journal, Branch branch, String name, Options options, Step running, Runnable release) {
+		this.release = release;
 		this.journal = journal;
 		this.setup = journal.host.setup();
 		this.branch = branch;
@@ -120,9 +124,17 @@ final class Attempt {
 				? "The step '%s' needs a transaction, but the application has no transaction manager".formatted(name)
 				: null);
 		journal.pace(current);
-		journal.countStart(current, name);
-		journal.confirm(current);
-		return new Attempt(journal, current, name, options, running);
+		Runnable release = options.transactional() ? setup.takeTransactionSlot() : () -> {
+		};
+		try {
+			journal.countStart(current, name);
+			journal.confirm(current);
+		}
+		catch (RuntimeException | Error ex) {
+			release.run();
+			throw ex;
+		}
+		return new Attempt(journal, current, name, options, running, release);
 	}
 
 	/** Runs the step, and stores what has become of it. */
@@ -195,8 +207,21 @@ final class Attempt {
 			this.branch.step = null;
 			this.journal.attempts.remove(this);
 			end();
+			releaseAfterCode();
 			// The next step must not find the flag that this one has set.
 			Thread.interrupted();
+		}
+	}
+
+	/** A step that has outlived its timeout still has its connection. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void releaseAfterCode() {
+		CompletableFuture<?> lingering = this.abandoned ? this.setup.lingering.get(this.key) : null;
+		if (lingering != null) {
+			lingering.whenComplete((json, failure) -> this.release.run());
+		}
+		else {
+			this.release.run();
 		}
 	}
 

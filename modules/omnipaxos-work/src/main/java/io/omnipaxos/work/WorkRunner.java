@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -139,6 +140,7 @@ public final class WorkRunner {
 
 	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */
 	public void transactions(WorkTransactions transactions) {
+		this.setup.transactionSlots = new Semaphore(transactions.maxSteps(), true);
 		this.setup.transactions = transactions;
 	}
 

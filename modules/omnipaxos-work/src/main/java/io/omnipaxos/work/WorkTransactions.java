@@ -37,4 +37,13 @@ public interface WorkTransactions {
 	 */
 	@Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception;
 
+	/**
+	 * Returns how many steps of a node may be in {@link #once} at the same time, at least
+	 * one. Further ones wait in their order, and their timeouts begin after that. By
+	 * default, there is no limit.
+	 */
+	default int maxSteps() {
+		return Integer.MAX_VALUE;
+	}
+
 }

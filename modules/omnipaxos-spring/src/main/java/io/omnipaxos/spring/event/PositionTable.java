@@ -1,23 +1,22 @@
 package io.omnipaxos.spring.event;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
+import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
+import io.omnipaxos.spring.internal.jdbc.Server;
+import io.omnipaxos.spring.internal.jdbc.Table;
+import io.omnipaxos.spring.internal.jdbc.Tables;
+import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.DigestUtils;
 
 /**
@@ -25,19 +24,13 @@ import org.springframework.util.DigestUtils;
  */
 final class PositionTable {
 
-	/** The table that is checked is created last. */
-	private static final List<String> TABLES = List.of("""
-			CREATE TABLE omnipaxos_skipped_event (
-				name VARCHAR(100) NOT NULL, event VARCHAR(50) NOT NULL, content VARCHAR(4000) NOT NULL,
-				reason VARCHAR(4000) NOT NULL, skipped_at TIMESTAMP NOT NULL, PRIMARY KEY (name, event))""", """
-			CREATE TABLE omnipaxos_projection (
-				name VARCHAR(100) NOT NULL PRIMARY KEY, next_index BIGINT NOT NULL, history VARCHAR(500),
-				written_by VARCHAR(500))""");
+	private static final Table POSITIONS = new Table("omnipaxos_projection", """
+			name VARCHAR(100) NOT NULL PRIMARY KEY, next_index BIGINT NOT NULL, history VARCHAR(500),
+			written_by VARCHAR(500)""");
 
-	/** Earlier releases created the table without this column, and still write rows. */
-	private static final String COLUMN = "ALTER TABLE omnipaxos_projection ADD history VARCHAR(500)";
-
-	private static final String PLACE_COLUMN = "ALTER TABLE omnipaxos_projection ADD written_by VARCHAR(500)";
+	private static final Table SKIPPED = new Table("omnipaxos_skipped_event", """
+			name VARCHAR(100) NOT NULL, event VARCHAR(50) NOT NULL, content VARCHAR(4000) NOT NULL,
+			reason VARCHAR(4000) NOT NULL, skipped_at TIMESTAMP NOT NULL, PRIMARY KEY (name, event)""");
 
 	private static final int MAX_PLACE = 500;
 
@@ -49,9 +42,11 @@ final class PositionTable {
 
 	private final JdbcTemplate jdbc;
 
-	private final TransactionTemplate transactions;
+	private final GuardedTransactions transactions;
 
 	private final String name;
+
+	private final boolean skips;
 
 	/** Where the logs of this node are, or {@code null} if that is not recorded. */
 	private volatile @Nullable String place;
@@ -65,11 +60,12 @@ final class PositionTable {
 
 	private volatile boolean committing;
 
-	PositionTable(JdbcTemplate jdbc, TransactionTemplate transactions, String name, @Nullable String place) {
+	PositionTable(GuardedTransactions transactions, Projection settings, @Nullable String place) {
 		this.place = (place != null) ? stored(place) : null;
-		this.jdbc = jdbc;
+		this.jdbc = transactions.jdbc();
 		this.transactions = transactions;
-		this.name = name;
+		this.name = settings.name();
+		this.skips = settings.skip();
 	}
 
 	/**
@@ -108,42 +104,33 @@ final class PositionTable {
 		if (this.prepared) {
 			return;
 		}
-		keepTransactionsWhole();
+		this.transactions.run((status) -> keepTransactionsWhole());
+		Tables tables = new Tables(this.transactions);
 		try {
-			find(this.name);
+			tables.require("projections",
+					(this.skips || !tables.has(POSITIONS)) ? List.of(SKIPPED, POSITIONS) : List.of(POSITIONS));
 		}
-		catch (BadSqlGrammarException ex) {
-			make();
+		catch (UnusableTablesException ex) {
+			throw new PositionUnavailableException(String.valueOf(ex.getMessage()), ex.getCause());
 		}
-		if (this.place != null && !hasPlaces()) {
-			addPlaces();
-		}
+		addColumns(tables);
 		this.prepared = true;
 	}
 
-	private boolean hasPlaces() {
-		try {
-			findPlace(this.name);
-			return true;
+	/** Earlier releases created the table without these columns, and still write rows. */
+	private void addColumns(Tables tables) {
+		String forHistory = tables.addColumn(POSITIONS, "history");
+		if (forHistory != null) {
+			this.withHistory = false;
+			logger.warn("A projection can't detect that the log was restored from a backup. Run this statement, and"
+					+ " restart the application: {}", forHistory);
 		}
-		catch (BadSqlGrammarException ex) {
-			return false;
-		}
-	}
-
-	/** Without the column, an operator has to accept each start with empty storage. */
-	private void addPlaces() {
-		try {
-			this.transactions.executeWithoutResult((status) -> this.jdbc.execute(PLACE_COLUMN));
-		}
-		catch (DataAccessException ex) {
-			// Another node may have added it.
-			if (!hasPlaces()) {
-				this.place = null;
-				logger.info(
-						"Projections can't record which machine has written their positions. To allow that, run: {}. The database said: {}",
-						PLACE_COLUMN, ex.getMostSpecificCause().getMessage());
-			}
+		// Without this column, an operator has to accept each start with empty storage.
+		String forPlace = (this.place != null) ? tables.addColumn(POSITIONS, "written_by") : null;
+		if (forPlace != null) {
+			this.place = null;
+			logger.info("Projections can't record which machine has written their positions. To allow that, run: {}",
+					forPlace);
 		}
 	}
 
@@ -160,9 +147,9 @@ final class PositionTable {
 
 	private String findPlace(String key) {
 		List<String> places = this.transactions
-			.execute((status) -> this.jdbc.query("SELECT written_by FROM omnipaxos_projection WHERE name = ?",
+			.run((status) -> this.jdbc.query("SELECT written_by FROM omnipaxos_projection WHERE name = ?",
 					(row, number) -> Objects.requireNonNullElse(row.getString(1), ""), key));
-		return (places == null || places.isEmpty()) ? "" : places.get(0);
+		return places.isEmpty() ? "" : places.get(0);
 	}
 
 	/**
@@ -170,13 +157,12 @@ final class PositionTable {
 	 * not for all together: after a crash, a position may be stored without the work that
 	 * belongs to it. This does not happen if each commit is written at once.
 	 */
-	private void keepTransactionsWhole() {
-		String product = this.jdbc.execute((ConnectionCallback<String>) (connection) -> {
-			DatabaseMetaData database = connection.getMetaData();
-			this.committing = database.dataDefinitionCausesTransactionCommit();
-			return database.getDatabaseProductName();
-		});
-		if ("H2".equals(product)) {
+	private Server keepTransactionsWhole() {
+		ConnectionCallback<Boolean> commits = (connection) -> connection.getMetaData()
+			.dataDefinitionCausesTransactionCommit();
+		this.committing = Boolean.TRUE.equals(this.jdbc.execute(commits));
+		Server server = this.transactions.server();
+		if (server == Server.H2) {
 			try {
 				this.jdbc.execute("SET WRITE_DELAY 0");
 			}
@@ -185,44 +171,7 @@ final class PositionTable {
 						+ " written: add ;WRITE_DELAY=0 to the URL of the database", ex);
 			}
 		}
-	}
-
-	/**
-	 * Each in a separate transaction, because another node may be creating them, or
-	 * crashed after the first one.
-	 */
-	private void make() {
-		DataAccessException refusal = null;
-		for (String statement : List.of(TABLES.get(0), TABLES.get(1), COLUMN)) {
-			try {
-				this.transactions.executeWithoutResult((status) -> this.jdbc.execute(statement));
-			}
-			catch (DataAccessException ex) {
-				refusal = ex;
-			}
-		}
-		try {
-			find(this.name);
-		}
-		catch (BadSqlGrammarException missing) {
-			this.withHistory = false;
-			goOnWithoutHistory(Objects.requireNonNullElse(refusal, missing));
-		}
-	}
-
-	private void goOnWithoutHistory(DataAccessException refusal) {
-		try {
-			find(this.name);
-		}
-		catch (BadSqlGrammarException ex) {
-			this.withHistory = true;
-			throw new PositionUnavailableException(
-					"The tables of projections are missing, and this application can't create them. Create them"
-							+ " with:\n" + String.join(";\n", TABLES),
-					refusal);
-		}
-		logger.warn("A projection can't detect that the log was restored from a backup. Run this statement, and"
-				+ " restart the application: {}", COLUMN, refusal);
+		return server;
 	}
 
 	private List<Position> find(String own) {
@@ -231,9 +180,9 @@ final class PositionTable {
 
 	private List<Position> query(String condition, Object... values) {
 		String history = this.withHistory ? "history" : "NULL";
-		return Objects.requireNonNull(this.transactions.execute((status) -> this.jdbc.query(
+		return this.transactions.run((status) -> this.jdbc.query(
 				"SELECT name, next_index, %s FROM omnipaxos_projection%s".formatted(history, condition),
-				(row, number) -> new Position(row.getString(1), row.getLong(2), row.getString(3)), values)));
+				(row, number) -> new Position(row.getString(1), row.getLong(2), row.getString(3)), values));
 	}
 
 	/** Returns the same position, marked as being filled. */
@@ -246,29 +195,41 @@ final class PositionTable {
 	 * @return whether it was written
 	 */
 	boolean write(Position from, Position to) {
-		String written = Objects.requireNonNullElse(to.history(), NO_HISTORY);
-		String known = Objects.requireNonNullElse(from.history(), NO_HISTORY);
-		int rows;
-		if (from.isNew()) {
-			rows = this.withHistory
-					? this.jdbc.update("INSERT INTO omnipaxos_projection (name, next_index, history) VALUES (?, ?, ?)",
-							to.key(), to.next(), written)
-					: this.jdbc.update("INSERT INTO omnipaxos_projection (name, next_index) VALUES (?, ?)", to.key(),
-							to.next());
-		}
-		else {
-			rows = this.withHistory ? this.jdbc
-				.update("UPDATE omnipaxos_projection SET next_index = ?, history = ? WHERE name = ? AND next_index = ?"
-						+ " AND COALESCE(history, '-') = ?", to.next(), written, to.key(), from.next(), known)
-					: this.jdbc.update(
-							"UPDATE omnipaxos_projection SET next_index = ? WHERE name = ? AND next_index = ?",
-							to.next(), to.key(), from.next());
-		}
+		int rows = GuardedTransactions.claim(this::describe, () -> from.isNew() ? insert(to) : update(from, to));
 		if (rows == 1 && this.place != null && (!this.placed || !from.log().equals(to.log()))) {
 			this.jdbc.update("UPDATE omnipaxos_projection SET written_by = ? WHERE name = ?", this.place, to.key());
 			this.placed = true;
 		}
 		return rows == 1;
+	}
+
+	private String describe() {
+		return "The projection " + this.name;
+	}
+
+	/** All instances try this for the first event, and PostgreSQL would log conflicts. */
+	private int insert(Position to) {
+		String quietly = this.transactions.isPostgreSql() ? " ON CONFLICT DO NOTHING" : "";
+		return this.withHistory
+				? this.jdbc.update(
+						"INSERT INTO omnipaxos_projection (name, next_index, history) VALUES (?, ?, ?)" + quietly,
+						to.key(), to.next(), historyOf(to))
+				: this.jdbc.update("INSERT INTO omnipaxos_projection (name, next_index) VALUES (?, ?)" + quietly,
+						to.key(), to.next());
+	}
+
+	private int update(Position from, Position to) {
+		return this.withHistory
+				? this.jdbc.update(
+						"UPDATE omnipaxos_projection SET next_index = ?, history = ? WHERE name = ? AND next_index = ?"
+								+ " AND COALESCE(history, '-') = ?",
+						to.next(), historyOf(to), to.key(), from.next(), historyOf(from))
+				: this.jdbc.update("UPDATE omnipaxos_projection SET next_index = ? WHERE name = ? AND next_index = ?",
+						to.next(), to.key(), from.next());
+	}
+
+	private static String historyOf(Position position) {
+		return Objects.requireNonNullElse(position.history(), NO_HISTORY);
 	}
 
 	/**
@@ -286,12 +247,10 @@ final class PositionTable {
 	}
 
 	/** Inserts a row that is never committed, and waits for others that do so. */
-	void lock(Connection connection, String key) throws SQLException {
-		try (PreparedStatement insert = connection
-			.prepareStatement("INSERT INTO omnipaxos_projection (name, next_index) VALUES (?, 0)")) {
-			insert.setString(1, "#" + DigestUtils.md5DigestAsHex(key.getBytes(StandardCharsets.UTF_8)));
-			insert.executeUpdate();
-		}
+	void lock(String key) {
+		GuardedTransactions.claim(this::describe,
+				() -> this.jdbc.update("INSERT INTO omnipaxos_projection (name, next_index) VALUES (?, 0)",
+						"#" + DigestUtils.md5DigestAsHex(key.getBytes(StandardCharsets.UTF_8))));
 	}
 
 }

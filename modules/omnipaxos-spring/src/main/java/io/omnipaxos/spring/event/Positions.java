@@ -1,21 +1,18 @@
 package io.omnipaxos.spring.event;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.Event;
+import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
+import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.dao.DataAccessException;
@@ -24,7 +21,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * The position of a projection, in a table in the same database as its own tables. It is
@@ -35,21 +31,22 @@ final class Positions {
 
 	private static final String UNREADABLE = "The position can't be read";
 
-	private final TransactionTemplate transactions;
-
-	private final DataSource dataSource;
+	private final GuardedTransactions transactions;
 
 	private final JdbcTemplate jdbc;
 
 	private final PositionTable table;
 
+	/** Whether other instances use the log without being members of it. */
+	private final boolean sharedLogs;
+
 	private volatile boolean found;
 
-	private Positions(PlatformTransactionManager manager, String name, @Nullable String place) {
-		this.transactions = new TransactionTemplate(manager);
-		this.dataSource = dataSourceOf(manager);
-		this.jdbc = new JdbcTemplate(this.dataSource);
-		this.table = new PositionTable(this.jdbc, this.transactions, name, place);
+	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs) {
+		this.transactions = transactions;
+		this.jdbc = transactions.jdbc();
+		this.table = table;
+		this.sharedLogs = sharedLogs;
 	}
 
 	/**
@@ -60,8 +57,11 @@ final class Positions {
 	static Positions of(BeanFactory beans, Projection settings, @Nullable String place) {
 		String manager = settings.transactionManager();
 		try {
-			return new Positions(manager.isEmpty() ? beans.getBean(PlatformTransactionManager.class)
-					: beans.getBean(manager, PlatformTransactionManager.class), settings.name(), place);
+			GuardedTransactions transactions = transactionsOf(
+					manager.isEmpty() ? beans.getBean(PlatformTransactionManager.class)
+							: beans.getBean(manager, PlatformTransactionManager.class));
+			return new Positions(transactions, new PositionTable(transactions, settings, place),
+					beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared));
 		}
 		catch (NoSuchBeanDefinitionException ex) {
 			// Spring Boot would only report the cause.
@@ -74,8 +74,8 @@ final class Positions {
 	/**
 	 * Each of Spring's transaction managers with connections provides its data source.
 	 */
-	private static DataSource dataSourceOf(PlatformTransactionManager manager) {
-		DataSource found = findDataSource(manager);
+	private static GuardedTransactions transactionsOf(PlatformTransactionManager manager) {
+		GuardedTransactions found = GuardedTransactions.of(manager);
 		if (found == null) {
 			throw new IllegalStateException(
 					("%s does not provide its data source: a projection needs a transaction manager of JDBC, JPA"
@@ -85,14 +85,8 @@ final class Positions {
 		return found;
 	}
 
-	static @Nullable DataSource findDataSource(Object holder) {
-		BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(holder);
-		return (properties.isReadableProperty("dataSource")
-				&& properties.getPropertyValue("dataSource") instanceof DataSource dataSource) ? dataSource : null;
-	}
-
 	PlatformTransactionManager manager() {
-		return Objects.requireNonNull(this.transactions.getTransactionManager());
+		return this.transactions.manager();
 	}
 
 	/**
@@ -100,7 +94,7 @@ final class Positions {
 	 * tables.
 	 */
 	DataSource dataSource() {
-		return this.dataSource;
+		return this.transactions.dataSource();
 	}
 
 	/** Returns the position that is stored at the moment. */
@@ -190,30 +184,23 @@ final class Positions {
 			work.run();
 			return write(locked, to);
 		});
-		boolean shared = log.status().configuration().nodes().size() > 1;
+		boolean shared = this.sharedLogs || log.status().configuration().nodes().size() > 1;
 		return (shared && this.table.commitsAtTruncate()) ? alone(from.key(), fill) : fill.get();
 	}
 
 	/**
-	 * Such a commit releases the lock of the row. This second lock is only released with
-	 * its connection: its row is never visible to others, and they wait to write it.
+	 * Such a commit releases the lock of the row. This second lock is in another
+	 * transaction: its row is never visible to others, and they wait to write it.
 	 */
 	private boolean alone(String key, Supplier<Boolean> fill) {
-		try (Connection lock = this.dataSource.getConnection()) {
-			lock.setAutoCommit(false);
-			try {
-				this.table.lock(lock, key);
-				return fill.get();
-			}
-			finally {
-				lock.rollback();
-				lock.setAutoCommit(true);
-			}
-		}
-		catch (SQLException ex) {
-			throw new PositionUnavailableException(
-					"Another node is filling the tables, or there is no second connection", ex);
-		}
+		return this.transactions.run((status) -> {
+			status.setRollbackOnly();
+			run("The projection can't be locked", () -> {
+				this.table.lock(key);
+				return key;
+			});
+			return fill.get();
+		});
 	}
 
 	private boolean inTransaction(Supplier<Boolean> work) {
@@ -227,19 +214,19 @@ final class Positions {
 	}
 
 	private boolean execute(Supplier<Boolean> work) {
-		return Boolean.TRUE.equals(this.transactions.execute((status) -> {
-			if (!TransactionSynchronizationManager.hasResource(this.dataSource)) {
+		return this.transactions.run((status) -> {
+			if (!TransactionSynchronizationManager.hasResource(dataSource())) {
 				throw new IllegalStateException(
 						("%s does not manage the transactions of the data source. Set the 'transactionManager'"
 								+ " of the projection")
-							.formatted(this.transactions.getTransactionManager()));
+							.formatted(manager()));
 			}
 			boolean done = work.get();
 			if (!done) {
 				status.setRollbackOnly();
 			}
 			return done;
-		}));
+		});
 	}
 
 	/** Waits while another node is doing the same. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.omnipaxos.spring.internal.AnnotatedMethod;
+import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -93,7 +94,8 @@ record TransactionCheck(ConfigurableListableBeanFactory beans, Projection settin
 			return;
 		}
 		List<String> managers = Stream.of(this.beans.getBeanNamesForType(PlatformTransactionManager.class))
-			.filter((manager) -> reached.contains(target(Positions.findDataSource(this.beans.getBean(manager)))))
+			.filter((manager) -> reached
+				.contains(target(GuardedTransactions.dataSourceOf(this.beans.getBean(manager)))))
 			.toList();
 		throw new IllegalStateException(
 				("The tables of the projection %s are in another database than its position, so one transaction"
@@ -107,7 +109,7 @@ record TransactionCheck(ConfigurableListableBeanFactory beans, Projection settin
 			reached.add(Objects.requireNonNull(target(dataSource)));
 		}
 		else if (holder != null && holder.getClass().getName().startsWith("org.springframework.jdbc.")) {
-			DataSource dataSource = Positions.findDataSource(holder);
+			DataSource dataSource = GuardedTransactions.dataSourceOf(holder);
 			if (dataSource != null) {
 				reached.add(Objects.requireNonNull(target(dataSource)));
 			}

@@ -1,23 +1,35 @@
 package io.omnipaxos.spring.work;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import javax.sql.DataSource;
+
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.internal.LocalCluster;
+import io.omnipaxos.spring.internal.jdbc.LogDatabase;
+import io.omnipaxos.spring.internal.jdbc.PoolSize;
+import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
+import io.omnipaxos.spring.work.WorkTables.Committed;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkTransactions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
+import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -31,6 +43,9 @@ final class SpringTransactions implements WorkTransactions {
 
 	private static final Logger logger = LoggerFactory.getLogger(SpringTransactions.class);
 
+	/** How long a commit waits for the cluster, which gets the start later otherwise. */
+	private static final Duration START_PATIENCE = Duration.ofSeconds(5);
+
 	private final WorkRunner runner;
 
 	private final @Nullable WorkTables tables;
@@ -39,7 +54,16 @@ final class SpringTransactions implements WorkTransactions {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
-	SpringTransactions(BeanFactory beans, WorkRunner runner) {
+	private final AtomicBoolean warnedOfTenants = new AtomicBoolean();
+
+	private final int maxSteps;
+
+	/**
+	 * Finds the transaction manager of an application.
+	 * @throws UnusableTablesException if the logs are shared in a database that lacks the
+	 * tables of workflows
+	 */
+	SpringTransactions(ListableBeanFactory beans, WorkRunner runner) {
 		PlatformTransactionManager manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
 		OmniPaxosNode node = beans.getBeanProvider(OmniPaxosNode.class).getIfUnique();
 		boolean jdbc = ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
@@ -48,6 +72,36 @@ final class SpringTransactions implements WorkTransactions {
 		this.tables = (manager != null && jdbc)
 				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default", local) : null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
+		this.maxSteps = (this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE;
+		if (this.tables != null && beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared)) {
+			require(this.tables);
+		}
+	}
+
+	/** Leaves a fifth of the pool to requests, and one connection to each projection. */
+	private static int maxSteps(DataSource pool, ListableBeanFactory beans) {
+		int size = PoolSize.of(pool) - beans.getBeanProvider(LogDatabase.class)
+			.stream()
+			.mapToInt((logs) -> logs.connectionsKeptFrom(pool))
+			.sum();
+		int left = size - Math.max(2, size / 5) - beans.getBeanNamesForAnnotation(Projection.class).length;
+		// Projections only need their connections at times.
+		return Math.max(left, Math.max(1, size / 4));
+	}
+
+	private static void require(WorkTables tables) {
+		try {
+			tables.require();
+		}
+		catch (DataAccessException | TransactionException ex) {
+			// A data source may need a tenant.
+			logger.debug("The relay looks for the tables of workflows again, and reports a failure", ex);
+		}
+	}
+
+	@Override
+	public int maxSteps() {
+		return this.maxSteps;
 	}
 
 	void start() {
@@ -71,14 +125,13 @@ final class SpringTransactions implements WorkTransactions {
 
 	@Override
 	public void defer(String start, Consumer<CompletableFuture<?>> committed) {
-		boolean stored = this.tables != null && this.tables.addStart(start);
-		if (!stored && this.warned.compareAndSet(false, true)) {
+		String key = (this.tables != null) ? this.tables.addStart(start) : null;
+		if (key == null && this.warned.compareAndSet(false, true)) {
 			logger.warn("A workflow was started in a transaction that can't store this. It starts after the commit, and"
 					+ " is lost if the node crashes just then. To avoid that, use a writing transaction of the primary"
 					+ " transaction manager, with JDBC or JPA");
 		}
-		TransactionSynchronizationManager
-			.registerSynchronization(new AfterCommit(start, stored ? this.relay : null, committed));
+		TransactionSynchronizationManager.registerSynchronization(new AfterCommit(start, key, committed));
 	}
 
 	@Override
@@ -95,8 +148,8 @@ final class SpringTransactions implements WorkTransactions {
 
 		private final String start;
 
-		/** Reads the start from its table, if it is stored. */
-		private final @Nullable StartRelay reader;
+		/** Key of its row, if it is stored. */
+		private final @Nullable String key;
 
 		private final Consumer<CompletableFuture<?>> committed;
 
@@ -105,11 +158,16 @@ final class SpringTransactions implements WorkTransactions {
 
 		private boolean undone;
 
-		private boolean passed;
+		private Committed row = Committed.NOTHING;
 
-		AfterCommit(String start, @Nullable StartRelay reader, Consumer<CompletableFuture<?>> committed) {
+		/** Completes when the cluster has the start. Absent before the commit. */
+		private @Nullable CompletableFuture<?> passed;
+
+		private long deadline;
+
+		AfterCommit(String start, @Nullable String key, Consumer<CompletableFuture<?>> committed) {
 			this.start = start;
-			this.reader = reader;
+			this.key = key;
 			this.committed = committed;
 		}
 
@@ -131,32 +189,83 @@ final class SpringTransactions implements WorkTransactions {
 
 		@Override
 		public void afterCommit() {
-			this.passed = true;
-			if (this.reader != null) {
-				this.committed.accept(this.reader.request());
+			if (this.key != null) {
+				pass(startIfStored(this.key));
 			}
-			else if (!this.undone) {
-				startDirectly();
+			else {
+				pass(this.undone ? CompletableFuture.completedFuture(null) : startWithoutRow());
 			}
 		}
 
-		/** A start in another callback after the commit was too late for its row. */
+		/** All starts of a transaction are sent before the first one is waited for. */
 		@Override
 		public void afterCompletion(int status) {
-			if (status == STATUS_COMMITTED && !this.passed) {
-				startDirectly();
+			// A start in another callback after the commit was too late for its row.
+			if (status == STATUS_COMMITTED && this.passed == null) {
+				pass(startWithoutRow());
+			}
+			if (this.passed != null && isPassedInTime(this.passed) && this.key != null) {
+				removeRow(this.key);
 			}
 		}
 
-		private void startDirectly() {
-			this.committed.accept(CompletableFuture.completedFuture(this.start)
-				.thenCompose(SpringTransactions.this.runner::startCommitted)
-				.whenComplete((done, failure) -> {
-					if (failure != null) {
-						logger.error("A workflow may not have started, although its transaction has committed",
-								failure);
-					}
-				}));
+		private void pass(CompletableFuture<?> passing) {
+			this.passed = passing;
+			this.deadline = System.nanoTime() + START_PATIENCE.toNanos();
+			this.committed.accept(passing);
+		}
+
+		/**
+		 * Only the table says what has committed: a database may roll back a commit
+		 * without an exception.
+		 */
+		private CompletableFuture<?> startIfStored(String stored) {
+			try {
+				this.row = Objects.requireNonNull(SpringTransactions.this.tables).findStart(stored);
+			}
+			catch (RuntimeException ex) {
+				logger.debug("The connection of a commit can't be used after it, so the relay reads the start", ex);
+				return Objects.requireNonNull(SpringTransactions.this.relay).request();
+			}
+			if (this.row == Committed.ELSEWHERE && SpringTransactions.this.warnedOfTenants.compareAndSet(false, true)) {
+				logger.warn("A workflow was started in another database or schema than the default one, as with"
+						+ " tenants. It starts after the commit, and is lost if the node crashes just then:"
+						+ " see docs/workflows/transactions.md");
+			}
+			return switch (this.row) {
+				case NOTHING -> CompletableFuture.completedFuture(null);
+				case FOR_RELAY -> submit();
+				case ELSEWHERE, SOMEWHERE -> startWithoutRow();
+			};
+		}
+
+		private CompletableFuture<?> submit() {
+			return CompletableFuture.completedFuture(this.start)
+				.thenCompose(SpringTransactions.this.runner::startCommitted);
+		}
+
+		/** No relay is known to repeat it. */
+		private CompletableFuture<?> startWithoutRow() {
+			return submit().whenComplete((done, failure) -> {
+				if (failure != null) {
+					logger.error("A workflow may not have started, although its transaction has committed", failure);
+				}
+			});
+		}
+
+		private boolean isPassedInTime(CompletableFuture<?> passing) {
+			return passing.handle((done, failure) -> failure == null)
+				.completeOnTimeout(false, this.deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+				.join();
+		}
+
+		private void removeRow(String stored) {
+			if (this.row == Committed.FOR_RELAY) {
+				Objects.requireNonNull(SpringTransactions.this.relay).remove(stored);
+			}
+			else if (this.row != Committed.NOTHING) {
+				Objects.requireNonNull(SpringTransactions.this.tables).removeStartHere(stored);
+			}
 		}
 
 	}

@@ -22,9 +22,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Passes the starts that transactions have committed to the cluster, and removes the rows
- * that are no longer needed. Only the table says what has committed: a database may roll
- * back a commit without an exception. Thread-safe.
+ * Passes the starts to the cluster that their transactions have committed and not passed
+ * on, as after a crash. Removes the rows that are no longer needed. Thread-safe.
  */
 final class StartRelay {
 
@@ -52,6 +51,9 @@ final class StartRelay {
 
 	/** Where to continue, so that starts that stay don't hold back later ones. */
 	private volatile StartRow position = StartRow.BEFORE_ALL;
+
+	/** Keys of the starts that the cluster has, and whose rows are still there. */
+	private final List<String> done = new ArrayList<>();
 
 	/** For the thread. */
 	private boolean failing;
@@ -100,6 +102,22 @@ final class StartRelay {
 			CompletableFuture.runAsync(this::pass);
 		}
 		return passed;
+	}
+
+	/**
+	 * Removes the row of a start that the cluster has. A row that stays is passed on
+	 * again, which changes nothing.
+	 */
+	synchronized void remove(String key) {
+		if (this.thread != null && this.done.add(key) && this.done.size() == 1) {
+			this.thread.execute(() -> attempt(() -> this.tables.removeStarts(takeDone())));
+		}
+	}
+
+	private synchronized List<String> takeDone() {
+		List<String> keys = List.copyOf(this.done);
+		this.done.clear();
+		return keys;
 	}
 
 	private void pass() {

@@ -3,35 +3,37 @@ package io.omnipaxos.spring.work;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.LocalCluster;
+import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
+import io.omnipaxos.spring.internal.jdbc.Server;
+import io.omnipaxos.spring.internal.jdbc.Table;
+import io.omnipaxos.spring.internal.jdbc.Tables;
+import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.BeanWrapper;
-import org.springframework.beans.PropertyAccessorFactory;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -47,16 +49,15 @@ final class WorkTables {
 
 	private static final Logger logger = LoggerFactory.getLogger(WorkTables.class);
 
-	private static final List<String> TABLES = List.of("""
-			CREATE TABLE omnipaxos_work_start (
-				start_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
-				process_key CHAR(36) NOT NULL, created_at BIGINT NOT NULL, content %s NOT NULL)""", """
-			CREATE TABLE omnipaxos_work_step (
-				step_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
-				work_id VARCHAR(1800) NOT NULL, created_at BIGINT NOT NULL, content %s)""");
+	private static final List<Table> TABLES = List.of(new Table("omnipaxos_work_start", """
+			start_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
+			process_key CHAR(36) NOT NULL, created_at BIGINT NOT NULL, content CLOB NOT NULL"""),
+			new Table("omnipaxos_work_step", """
+					step_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
+					work_id VARCHAR(1800) NOT NULL, created_at BIGINT NOT NULL, content CLOB"""));
 
-	private static final Map<String, String> TEXT_TYPES = Map.of("postgresql", "TEXT", "mysql", "LONGTEXT", "mariadb",
-			"LONGTEXT", "microsoft sql server", "VARCHAR(MAX)");
+	/** The search for old steps reads all rows of a week. */
+	private static final Duration SCAN_LIMIT = Duration.ofMinutes(10);
 
 	/** No JSON looks like this. */
 	private static final String NO_RESULT = "-";
@@ -64,15 +65,11 @@ final class WorkTables {
 	/** Begins the keys of the processes of a {@link LocalCluster}, and no UUID. */
 	private static final String LOCAL = "L";
 
-	private final PlatformTransactionManager manager;
-
-	private final DataSource dataSource;
+	private final GuardedTransactions transactions;
 
 	private final JdbcTemplate jdbc;
 
 	private final JdbcTemplate pages;
-
-	private final TransactionTemplate separate;
 
 	private final TransactionTemplate joining;
 
@@ -97,15 +94,15 @@ final class WorkTables {
 	/** Why the tables can't be used, once that is known. */
 	private volatile @Nullable String missing;
 
-	private WorkTables(PlatformTransactionManager manager, DataSource dataSource, String cluster, boolean local) {
-		this.manager = manager;
-		this.dataSource = dataSource;
-		this.jdbc = new JdbcTemplate(dataSource);
-		this.pages = new JdbcTemplate(dataSource);
+	/** Where the relay finds the starts, once it has read them. */
+	private volatile @Nullable String relayPlace;
+
+	private WorkTables(GuardedTransactions transactions, String cluster, boolean local) {
+		this.transactions = transactions;
+		this.jdbc = transactions.jdbc();
+		this.pages = transactions.jdbc(GuardedTransactions.STATEMENT_LIMIT);
 		this.pages.setMaxRows(PAGE);
-		this.separate = new TransactionTemplate(manager);
-		this.separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-		this.joining = new TransactionTemplate(manager);
+		this.joining = new TransactionTemplate(transactions.manager());
 		this.joining.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
 		this.cluster = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
 		// No encoded name has a colon.
@@ -121,10 +118,12 @@ final class WorkTables {
 	 * @param local whether this node belongs to a {@link LocalCluster}
 	 */
 	static @Nullable WorkTables of(PlatformTransactionManager manager, String cluster, boolean local) {
-		BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(manager);
-		return (properties.isReadableProperty("dataSource")
-				&& properties.getPropertyValue("dataSource") instanceof DataSource dataSource)
-						? new WorkTables(manager, dataSource, cluster, local) : null;
+		GuardedTransactions transactions = GuardedTransactions.of(manager);
+		return (transactions != null) ? new WorkTables(transactions, cluster, local) : null;
+	}
+
+	DataSource dataSource() {
+		return this.transactions.dataSource();
 	}
 
 	/**
@@ -135,69 +134,94 @@ final class WorkTables {
 	}
 
 	/** Looks for the tables, which an administrator may have created meanwhile. */
-	synchronized boolean prepare() {
-		if (this.present || exist()) {
-			this.present = true;
-			return true;
+	boolean prepare() {
+		try {
+			require();
 		}
-		String product = this.jdbc
-			.execute((ConnectionCallback<String>) (connection) -> connection.getMetaData().getDatabaseProductName());
-		String text = TEXT_TYPES.getOrDefault(String.valueOf(product).toLowerCase(Locale.ROOT), "CLOB");
-		List<String> statements = TABLES.stream().map((table) -> table.formatted(text)).toList();
-		DataAccessException refusal = null;
-		for (String statement : statements) {
-			try {
-				this.separate.executeWithoutResult((status) -> this.jdbc.execute(statement));
+		catch (UnusableTablesException ex) {
+			if (this.missing == null) {
+				logger.warn("A workflow that is started in a transaction is lost if this node crashes right after the"
+						+ " commit, and steps.inTransaction() fails. {}", ex.getMessage());
 			}
-			catch (DataAccessException ex) {
-				// Another node may have created it.
-				refusal = ex;
-			}
-		}
-		this.present = exist();
-		if (!this.present && this.missing == null) {
-			this.missing = "The tables of workflows are missing, and this application can't create them. Create them with:\n"
-					+ String.join(";\n", statements);
-			logger.warn(
-					"A workflow that is started in a transaction is lost if this node crashes right after the commit,"
-							+ " and steps.inTransaction() fails. {}\nThe database said: {}",
-					this.missing, String.valueOf(refusal));
+			this.missing = ex.getMessage();
 		}
 		return this.present;
 	}
 
-	private boolean exist() {
-		try {
-			separately(() -> this.jdbc
-				.queryForList("SELECT start_key, step_key FROM omnipaxos_work_start, omnipaxos_work_step WHERE 1 = 0"));
-			return true;
-		}
-		catch (BadSqlGrammarException ex) {
-			return false;
+	/**
+	 * Creates the tables if they are missing.
+	 * @throws UnusableTablesException if an administrator has to do that
+	 */
+	synchronized void require() {
+		if (!this.present) {
+			new Tables(this.transactions).require("workflows", TABLES);
+			this.present = true;
 		}
 	}
 
 	/**
 	 * Adds a start to the current transaction.
-	 * @return false if that can't write to these tables
+	 * @return key of its row, or {@code null} if the transaction can't write one
 	 */
-	boolean addStart(String start) {
+	@Nullable String addStart(String start) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				|| !TransactionSynchronizationManager.hasResource(this.dataSource) || !isUsable()) {
-			return false;
+				|| !TransactionSynchronizationManager.hasResource(dataSource()) || !isUsable()) {
+			return null;
 		}
+		String key = UUID.randomUUID().toString();
 		try {
-			this.joining.executeWithoutResult((status) -> this.jdbc.update(
-					"INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
-							+ " VALUES (?, ?, ?, ?, ?)",
-					UUID.randomUUID().toString(), this.cluster, this.process, System.currentTimeMillis(),
-					ascii(start)));
-			return true;
+			this.joining.executeWithoutResult((status) -> this.transactions
+				.inTransactionOfApplication((connection) -> this.jdbc.update(
+						"INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
+								+ " VALUES (?, ?, ?, ?, ?)",
+						key, this.cluster, this.process, System.currentTimeMillis(), ascii(start))));
+			return key;
 		}
 		catch (IllegalTransactionStateException ex) {
 			// The transaction belongs to another manager.
-			return false;
+			return null;
 		}
+	}
+
+	/**
+	 * Looks for a start after its commit, on the connection that has written it. Another
+	 * one may lead to another tenant, or not be free before this one is.
+	 */
+	Committed findStart(String key) {
+		return afterCommit((connection) -> {
+			if (this.jdbc
+				.queryForList("SELECT start_key FROM omnipaxos_work_start WHERE start_key = ? AND process_key = ?", key,
+						this.process)
+				.isEmpty()) {
+				return Committed.NOTHING;
+			}
+			String relays = this.relayPlace;
+			if (relays == null) {
+				return Committed.SOMEWHERE;
+			}
+			return relays.equals(placeOf(connection)) ? Committed.FOR_RELAY : Committed.ELSEWHERE;
+		});
+	}
+
+	/** Removes a start after its commit, on the connection that has written it. */
+	void removeStartHere(String key) {
+		afterCommit((connection) -> this.jdbc.update("DELETE FROM omnipaxos_work_start WHERE start_key = ?", key));
+	}
+
+	/** The statement begins another transaction, which the manager would not end. */
+	private <T> T afterCommit(ConnectionCallback<T> statement) {
+		return this.transactions.inTransactionOfApplication((connection) -> {
+			try {
+				return statement.doInConnection(connection);
+			}
+			finally {
+				connection.commit();
+			}
+		});
+	}
+
+	private static String placeOf(Connection connection) throws SQLException {
+		return "%s %s %s".formatted(connection.getMetaData().getURL(), connection.getCatalog(), connection.getSchema());
 	}
 
 	/**
@@ -207,15 +231,25 @@ final class WorkTables {
 	 * @param before and if they are older than this
 	 */
 	List<StartRow> starts(StartRow after, long before) {
-		return separately(() -> this.pages.query(
-				"SELECT start_key, created_at, process_key, content FROM omnipaxos_work_start"
-						+ " WHERE cluster_name = ? AND (process_key = ? OR (process_key LIKE ? AND created_at < ?"
-						+ " AND (created_at > ? OR (created_at = ? AND start_key > ?))))"
-						+ " ORDER BY CASE WHEN process_key = ? THEN 0 ELSE 1 END, created_at, start_key",
-				(row, number) -> new StartRow(row.getString(1), row.getLong(2), this.process.equals(row.getString(3)),
-						row.getString(4)),
-				this.cluster, this.process, this.relayed, before, after.createdAt(), after.createdAt(), after.key(),
-				this.process));
+		return this.transactions.run((status) -> {
+			if (this.relayPlace == null) {
+				this.relayPlace = this.jdbc.execute((ConnectionCallback<String>) WorkTables::placeOf);
+			}
+			return this.pages.query(
+					"SELECT start_key, created_at, process_key, content FROM omnipaxos_work_start WHERE " + ofCluster()
+							+ " AND (process_key = ? OR (process_key LIKE ? AND created_at < ?"
+							+ " AND (created_at > ? OR (created_at = ? AND start_key > ?))))"
+							+ " ORDER BY CASE WHEN process_key = ? THEN 0 ELSE 1 END, created_at, start_key",
+					(row, number) -> new StartRow(row.getString(1), row.getLong(2),
+							this.process.equals(row.getString(3)), row.getString(4)),
+					this.cluster, this.process, this.relayed, before, after.createdAt(), after.createdAt(), after.key(),
+					this.process);
+		});
+	}
+
+	/** Tables that have MySQL's default collation would ignore the case of a name. */
+	private String ofCluster() {
+		return (this.transactions.server() == Server.MYSQL) ? "cluster_name = CAST(? AS BINARY)" : "cluster_name = ?";
 	}
 
 	void removeStarts(List<String> keys) {
@@ -227,76 +261,73 @@ final class WorkTables {
 		if (!isUsable()) {
 			throw new IllegalStateException(this.missing);
 		}
-		Optional<Stored> stored = stored(key);
-		if (stored.filter(Stored::isComplete).isPresent()) {
-			return stored.get().result();
-		}
-		if (stored.isPresent()) {
-			remove("DELETE FROM omnipaxos_work_step WHERE step_key = ? AND content IS NULL", List.of(key));
-		}
-		try {
-			return callAndCommit(id, key, step);
-		}
-		catch (Exception ex) {
-			// Another node may have run it at the same time, or the commit may have
-			// succeeded.
+		while (true) {
 			try {
-				stored = stored(key);
+				return this.transactions.run((status) -> callAndStore(id, key, step));
 			}
-			catch (RuntimeException unknown) {
-				ex.addSuppressed(unknown);
+			catch (Exception ex) {
+				// The step may have run before, or the commit may have succeeded.
+				Optional<Stored> stored = storedAfter(ex, key);
+				if (stored.filter(Stored::isComplete).isPresent()) {
+					return stored.get().result();
+				}
+				if (!(ex instanceof KeyTakenException) || stored.isEmpty()) {
+					throw ex;
+				}
+				remove("DELETE FROM omnipaxos_work_step WHERE step_key = ? AND content IS NULL", List.of(key));
 			}
-			return stored.filter(Stored::isComplete).orElseThrow(() -> ex).result();
 		}
 	}
 
 	/** The row comes first, so that another attempt waits until this one has ended. */
-	private @Nullable String callAndCommit(String id, String key, Callable<@Nullable String> step) throws Exception {
-		TransactionStatus transaction = this.manager.getTransaction(this.separate);
-		String result;
+	private @Nullable String callAndStore(String id, String key, Callable<@Nullable String> step) throws Exception {
 		try {
-			this.jdbc.update(
-					"INSERT INTO omnipaxos_work_step (step_key, cluster_name, work_id, created_at) VALUES (?, ?, ?, ?)",
-					key, this.stepOwner, URLEncoder.encode(id, StandardCharsets.UTF_8), System.currentTimeMillis());
-			result = step.call();
-			// Also without a result: it fails if the database has aborted the
-			// transaction.
-			int rows = this.jdbc.update("UPDATE omnipaxos_work_step SET content = ? WHERE step_key = ?",
-					(result != null) ? ascii(result) : NO_RESULT, key);
-			if (rows == 0) {
-				throw new IllegalStateException(
-						"The transaction was rolled back during the step. Don't catch exceptions of the database there");
-			}
+			GuardedTransactions.claim(() -> "A step of the workflow '%s'".formatted(ForeignText.of(id)),
+					() -> this.jdbc.update(
+							"INSERT INTO omnipaxos_work_step (step_key, cluster_name, work_id, created_at)"
+									+ " VALUES (?, ?, ?, ?)",
+							key, this.stepOwner, URLEncoder.encode(id, StandardCharsets.UTF_8),
+							System.currentTimeMillis()));
 		}
-		catch (Throwable ex) {
-			try {
-				this.manager.rollback(transaction);
-			}
-			catch (RuntimeException failure) {
-				ex.addSuppressed(failure);
-			}
-			throw ex;
+		catch (DataIntegrityViolationException ex) {
+			throw new KeyTakenException(ex);
 		}
-		this.manager.commit(transaction);
+		String result = step.call();
+		// Also without a result: it fails if the database has aborted the transaction.
+		int rows = this.jdbc.update("UPDATE omnipaxos_work_step SET content = ? WHERE step_key = ?",
+				(result != null) ? ascii(result) : NO_RESULT, key);
+		if (rows == 0) {
+			throw new IllegalStateException(
+					"The transaction was rolled back during the step. Don't catch exceptions of the database there");
+		}
 		return result;
 	}
 
-	private Optional<Stored> stored(String key) {
-		return separately(() -> this.jdbc.query("SELECT content FROM omnipaxos_work_step WHERE step_key = ?",
-				(row, number) -> new Stored(row.getString(1)), key))
-			.stream()
-			.findFirst();
+	private Optional<Stored> storedAfter(Exception failure, String key) {
+		try {
+			return this.transactions
+				.run((status) -> this.jdbc.query("SELECT content FROM omnipaxos_work_step WHERE step_key = ?",
+						(row, number) -> new Stored(row.getString(1)), key))
+				.stream()
+				.findFirst();
+		}
+		catch (RuntimeException unknown) {
+			failure.addSuppressed(unknown);
+			return Optional.empty();
+		}
 	}
 
 	/** Returns the ids of the workflows by the keys of their steps before a time. */
 	Map<String, String> steps(long before) {
 		Map<String, String> steps = new LinkedHashMap<>();
-		this.separate.executeWithoutResult((status) -> this.jdbc.query(
-				"SELECT step_key, work_id FROM omnipaxos_work_step WHERE cluster_name = ? AND created_at < ?",
-				(RowCallbackHandler) (row) -> steps.put(row.getString(1),
-						URLDecoder.decode(row.getString(2), StandardCharsets.UTF_8)),
-				this.stepOwner, before));
-		return steps;
+		return this.transactions.run((status) -> {
+			this.transactions.jdbc(SCAN_LIMIT)
+				.query("SELECT step_key, work_id FROM omnipaxos_work_step WHERE " + ofCluster() + " AND created_at < ?",
+						(RowCallbackHandler) (row) -> steps.put(row.getString(1),
+								URLDecoder.decode(row.getString(2), StandardCharsets.UTF_8)),
+						this.stepOwner, before);
+			return steps;
+		});
 	}
 
 	void removeSteps(List<String> keys) {
@@ -306,13 +337,9 @@ final class WorkTables {
 	/** In one order, as two nodes may remove the same rows. */
 	private void remove(String statement, List<String> keys) {
 		if (!keys.isEmpty()) {
-			separately(() -> this.jdbc.batchUpdate(statement,
+			this.transactions.run((status) -> this.jdbc.batchUpdate(statement,
 					keys.stream().sorted().map((key) -> new Object[] { key }).toList()));
 		}
-	}
-
-	private <T> T separately(Supplier<T> work) {
-		return Objects.requireNonNull(this.separate.execute((status) -> work.get()));
 	}
 
 	/** In JSON, other characters only occur within strings, where they can be escaped. */
@@ -322,6 +349,34 @@ final class WorkTables {
 			.forEach((unit) -> text
 				.append((unit < 0x80) ? Character.toString(unit) : "\\u" + HexFormat.of().toHexDigits((char) unit)));
 		return text.toString();
+	}
+
+	/** What a transaction has left of a start. */
+	enum Committed {
+
+		/** It was rolled back, or a relay has already passed it on. */
+		NOTHING,
+
+		/** A row that the relay finds. */
+		FOR_RELAY,
+
+		/** A row in another database or schema, as that of a tenant. */
+		ELSEWHERE,
+
+		/** A row, while the relay has not read any table. */
+		SOMEWHERE
+
+	}
+
+	/** The row of a step exists. The step's own code may violate a key, too. */
+	private static final class KeyTakenException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		KeyTakenException(DataIntegrityViolationException cause) {
+			super("The row of the step can't be written", cause);
+		}
+
 	}
 
 	/**

@@ -4,8 +4,7 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.test.internal.DatabaseServer;
-import org.junit.jupiter.api.Assumptions;
+import io.omnipaxos.spring.Servers;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
@@ -20,8 +19,7 @@ class MySqlTransactionsTests extends SpringTransactionsTests {
 
 	@BeforeAll
 	static void startServer() {
-		Assumptions.assumeTrue(DatabaseServer.hasMySql(), "MySQL is not installed on this machine");
-		url = DatabaseServer.untilExit(DatabaseServer::mySql).url();
+		url = Servers.mySql();
 	}
 
 	@Override

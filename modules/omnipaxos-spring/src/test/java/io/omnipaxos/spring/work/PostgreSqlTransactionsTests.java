@@ -4,8 +4,7 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.test.internal.DatabaseServer;
-import org.junit.jupiter.api.Assumptions;
+import io.omnipaxos.spring.Servers;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,8 +24,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 
 	@BeforeAll
 	static void startServer() {
-		Assumptions.assumeTrue(DatabaseServer.hasPostgreSql(), "PostgreSQL is not installed on this machine");
-		url = DatabaseServer.untilExit(DatabaseServer::postgreSql).url();
+		url = Servers.postgreSql();
 	}
 
 	@Override

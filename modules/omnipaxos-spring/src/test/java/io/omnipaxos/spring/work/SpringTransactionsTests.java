@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -244,6 +245,22 @@ class SpringTransactionsTests {
 		assertThat(this.jdbc.queryForList("SELECT * FROM booking")).isEmpty();
 	}
 
+	/** A data source that does not tell its size counts as a pool of ten. */
+	@Test
+	void stepsLeaveAFifthOfThePool() {
+		List<String> ids = IntStream.range(0, 12).mapToObj((number) -> "import-" + number).toList();
+		Orders orders = this.context.getBean(Orders.class);
+		ids.forEach((id) -> get(this.work.start(id, Orders::importAll, id)));
+
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.during(Duration.ofMillis(300))
+			.until(() -> orders.attempts().get() == 8);
+		orders.ended().complete(0);
+		ids.forEach((id) -> get(this.work.result(id, Integer.class)));
+		assertThat(orders.attempts()).hasValue(12);
+	}
+
 	/** Both may have the default name of a cluster. */
 	@Test
 	void theStartsOfAnotherApplicationStayInTheTable() {
@@ -356,6 +373,14 @@ class SpringTransactionsTests {
 					LockSupport.park();
 				}
 				this.jdbc.update("INSERT INTO booking VALUES (?)", guest);
+			});
+		}
+
+		@Durable
+		Integer importAll(String file, Steps steps) {
+			return steps.inTransaction().run("import", Integer.class, (key) -> {
+				this.attempts.incrementAndGet();
+				return this.ended.join();
 			});
 		}
 

@@ -1,0 +1,280 @@
+package io.omnipaxos.spring.internal.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.RecoverableDataAccessException;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * The transactions that the library begins with the application's transaction manager.
+ * They may contain the application's code, and take any time. On PostgreSQL, MySQL and
+ * MariaDB, they only run on a primary, and a {@link TransactionWatch} ends them if the
+ * instance or the connection falls silent. Thread-safe.
+ */
+public final class GuardedTransactions {
+
+	/** Limit of a statement of the library, including its waits for locks. */
+	public static final Duration STATEMENT_LIMIT = Duration.ofSeconds(20);
+
+	private static final Logger logger = LoggerFactory.getLogger(GuardedTransactions.class);
+
+	/** After a fail-over, each connection of a pool may lead to the wrong server. */
+	private static final int CONNECTIONS_TRIED = 10;
+
+	private static final Duration LOCKED_PAUSE = Duration.ofMillis(50);
+
+	private static final TransactionDefinition NEW = new DefaultTransactionDefinition(
+			TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+
+	private final PlatformTransactionManager manager;
+
+	private final DataSource dataSource;
+
+	private final DataSource others;
+
+	private final JdbcTemplate jdbc;
+
+	/** Whether the server only has the name of one whose transactions can be watched. */
+	private volatile boolean imitation;
+
+	private GuardedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
+		this.manager = manager;
+		this.dataSource = dataSource;
+		this.others = OwnConnections.toServerOf(dataSource);
+		this.jdbc = jdbc(STATEMENT_LIMIT);
+	}
+
+	/** Returns those of a manager, or {@code null} if that has no data source. */
+	public static @Nullable GuardedTransactions of(PlatformTransactionManager manager) {
+		DataSource dataSource = dataSourceOf(manager);
+		return (dataSource != null) ? new GuardedTransactions(manager, dataSource) : null;
+	}
+
+	/** Returns the data source of a transaction manager or a template, if it has one. */
+	public static @Nullable DataSource dataSourceOf(Object holder) {
+		BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(holder);
+		return (properties.isReadableProperty("dataSource")
+				&& properties.getPropertyValue("dataSource") instanceof DataSource dataSource) ? dataSource : null;
+	}
+
+	public PlatformTransactionManager manager() {
+		return this.manager;
+	}
+
+	public DataSource dataSource() {
+		return this.dataSource;
+	}
+
+	/** Returns the template for the statements of the library. */
+	public JdbcTemplate jdbc() {
+		return this.jdbc;
+	}
+
+	/** Returns a new template whose statements have another limit. */
+	public JdbcTemplate jdbc(Duration limit) {
+		return new JdbcTemplate(this.dataSource) {
+
+			/** H2 would keep the limit for the application's statements. */
+			@Override
+			protected void applyStatementSettings(Statement statement) throws SQLException {
+				super.applyStatementSettings(statement);
+				if (Server.of(statement.getConnection()) != Server.H2 && statement.getQueryTimeout() == 0) {
+					statement.setQueryTimeout((int) limit.toSeconds());
+				}
+			}
+
+		};
+	}
+
+	/** Returns the server of the current transaction. */
+	public Server server() {
+		return Objects.requireNonNull(this.jdbc.execute((ConnectionCallback<Server>) Server::of));
+	}
+
+	/** Returns whether the current transaction can use the functions of PostgreSQL. */
+	public boolean isPostgreSql() {
+		return !this.imitation && server() == Server.POSTGRESQL;
+	}
+
+	/**
+	 * Runs work in a new transaction, which commits unless the work throws or asks for a
+	 * rollback. The work is repeated while a row that it {@linkplain #claim claims} is
+	 * locked, and the thread is not interrupted.
+	 */
+	public <T extends @Nullable Object, X extends Exception> T run(Work<T, X> work) throws X {
+		long warnAt = System.nanoTime() + STATEMENT_LIMIT.toNanos();
+		while (true) {
+			try {
+				return runOnce(work);
+			}
+			catch (RowLockedException ex) {
+				if (Thread.currentThread().isInterrupted()) {
+					throw ex.failure;
+				}
+				if (System.nanoTime() - warnAt >= 0) {
+					warnAt = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+					logger.warn("{} is waiting for another transaction, which has locked its row. If no instance is"
+							+ " working on it, end the session that has the lock", ex.getMessage());
+				}
+				LockSupport.parkNanos(LOCKED_PAUSE.toNanos());
+			}
+		}
+	}
+
+	/**
+	 * Writes the row by which instances take turns, before the work that depends on it.
+	 * @param owner what the row stands for, as the subject of a sentence
+	 * @return the number of rows that were written
+	 */
+	public static int claim(Supplier<String> owner, IntSupplier statement) {
+		try {
+			return statement.getAsInt();
+		}
+		catch (DataAccessException ex) {
+			throw SqlErrors.isLocked(ex) ? new RowLockedException(owner.get(), ex) : ex;
+		}
+	}
+
+	private <T extends @Nullable Object, X extends Exception> T runOnce(Work<T, X> work) throws X {
+		TransactionStatus transaction = begin();
+		T result;
+		try {
+			result = work.run(transaction);
+		}
+		catch (Throwable ex) {
+			rollBack(transaction, ex);
+			throw ex;
+		}
+		this.manager.commit(transaction);
+		return result;
+	}
+
+	private TransactionStatus begin() {
+		for (int tried = 1;; tried++) {
+			TransactionStatus transaction = this.manager.getTransaction(NEW);
+			try {
+				watch();
+				return transaction;
+			}
+			catch (SQLException ex) {
+				rollBack(transaction, ex);
+				if (!SqlErrors.isPassing(ex)) {
+					this.imitation = true;
+					logger.warn("This database can't end the transactions of an instance that falls silent, so they may"
+							+ " block projections and steps. It said: {}", ex.getMessage());
+				}
+				else if (tried >= CONNECTIONS_TRIED) {
+					throw new RecoverableDataAccessException("No connection leads to the primary database", ex);
+				}
+			}
+			catch (RuntimeException | Error ex) {
+				rollBack(transaction, ex);
+				throw ex;
+			}
+		}
+	}
+
+	private void watch() throws SQLException {
+		if (this.imitation || !TransactionSynchronizationManager.isSynchronizationActive()
+				|| !TransactionSynchronizationManager.hasResource(this.dataSource)) {
+			return;
+		}
+		Connection lent = DataSourceUtils.getConnection(this.dataSource);
+		try {
+			watch(DataSourceUtils.getTargetConnection(lent));
+		}
+		finally {
+			DataSourceUtils.releaseConnection(lent, this.dataSource);
+		}
+	}
+
+	private void watch(Connection connection) throws SQLException {
+		Server server = Server.of(connection);
+		if (server != Server.POSTGRESQL && server != Server.MYSQL) {
+			return;
+		}
+		try {
+			TransactionWatch.start(connection,
+					Statements.within(IdleLimit.SILENCE, connection,
+							(server == Server.MYSQL) ? IdleLimit.OfMySql::set : IdleLimit.OfPostgreSql::set),
+					this.others);
+		}
+		catch (SQLException ex) {
+			// The pool would otherwise hand out a connection to a replica again.
+			if (SqlErrors.READ_ONLY.equals(ex.getSQLState())) {
+				connection.abort(Runnable::run);
+			}
+			throw ex;
+		}
+	}
+
+	private void rollBack(TransactionStatus transaction, Throwable reason) {
+		try {
+			this.manager.rollback(transaction);
+		}
+		catch (RuntimeException ex) {
+			reason.addSuppressed(ex);
+		}
+	}
+
+	/**
+	 * Runs statements of the library on the connection of a transaction that the
+	 * application has begun, and that is not watched.
+	 */
+	public <T> T inTransactionOfApplication(ConnectionCallback<T> work) {
+		ConnectionCallback<T> limited = (connection) -> Statements.within(STATEMENT_LIMIT.plus(IdleLimit.SILENCE),
+				connection, work);
+		return Objects.requireNonNull(this.jdbc.execute(limited));
+	}
+
+	/**
+	 * What is done in a transaction.
+	 *
+	 * @param <T> type of the result
+	 * @param <X> type of its checked exceptions
+	 */
+	@FunctionalInterface
+	public interface Work<T extends @Nullable Object, X extends Exception> {
+
+		T run(TransactionStatus transaction) throws X;
+
+	}
+
+	/** Another transaction has the row of the owner that the message names. */
+	private static final class RowLockedException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		private final DataAccessException failure;
+
+		RowLockedException(String owner, DataAccessException failure) {
+			super(owner, failure);
+			this.failure = failure;
+		}
+
+	}
+
+}

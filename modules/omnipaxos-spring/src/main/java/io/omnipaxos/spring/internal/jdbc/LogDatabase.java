@@ -1,0 +1,14 @@
+package io.omnipaxos.spring.internal.jdbc;
+
+import javax.sql.DataSource;
+
+/** A bean of this type says that the logs are in a database of the application. */
+public interface LogDatabase {
+
+	/** Returns whether all instances have their logs in the same tables. */
+	boolean isShared();
+
+	/** Returns how many connections of a pool the logs keep for themselves. */
+	int connectionsKeptFrom(DataSource pool);
+
+}

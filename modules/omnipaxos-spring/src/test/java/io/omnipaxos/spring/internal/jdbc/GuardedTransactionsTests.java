@@ -1,0 +1,177 @@
+package io.omnipaxos.spring.internal.jdbc;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.omnipaxos.spring.Servers;
+import io.omnipaxos.test.internal.DatabaseRelay;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Transactions on real servers. They mostly wait, so they run at the same time. */
+@Tag("full")
+@Timeout(120)
+@Execution(ExecutionMode.CONCURRENT)
+class GuardedTransactionsTests {
+
+	private static final Duration LONG = IdleLimit.SILENCE.plusSeconds(5);
+
+	@ParameterizedTest
+	@EnumSource
+	void aSilentTransactionEndsOnTheServerAndForItsThread(Kind kind) throws IOException {
+		try (Application silent = new Application(kind.newDatabase());
+				Application healthy = new Application(silent.url)) {
+			CompletableFuture<Integer> other = new CompletableFuture<>();
+
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> silent.transactions.run((status) -> {
+				silent.add(100);
+				silent.relay.silence();
+				other.completeAsync(() -> healthy.transactions.run((own) -> healthy.add(1)),
+						GuardedTransactionsTests::inThread);
+				return silent.add(100);
+			}));
+
+			assertThat(other.join()).isOne();
+			assertThat(silent.transactions.<Integer, RuntimeException>run((status) -> silent.count())).isOne();
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void aLivingTransactionMayPauseAndRunLongStatements(Kind kind) throws IOException {
+		String url = kind.newDatabase();
+		try (Application pausing = new Application(url); Application working = new Application(url)) {
+			CompletableFuture<?> statement = CompletableFuture.supplyAsync(
+					() -> working.transactions
+						.run((status) -> working.jdbc.queryForList(kind.sleep.formatted(LONG.toSeconds()))),
+					GuardedTransactionsTests::inThread);
+
+			pausing.transactions.run((status) -> {
+				pausing.add(1);
+				new CompletableFuture<>().completeOnTimeout(LONG, LONG.toSeconds(), TimeUnit.SECONDS).join();
+				return pausing.add(1);
+			});
+
+			statement.join();
+			assertThat(pausing.count()).isEqualTo(2);
+			assertThat(pausing.jdbc.queryForObject(kind.limit, String.class)).as("limit of the pool's connection")
+				.isEqualTo(new JdbcTemplate(new DriverManagerDataSource(url)).queryForObject(kind.limit, String.class));
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void aLockedRowIsClaimedAgainUntilItIsFree(Kind kind) throws IOException {
+		String url = kind.newDatabase();
+		try (Application holder = new Application(url); Application waiter = new Application(url)) {
+			AtomicInteger claims = new AtomicInteger();
+			CompletableFuture<Void> repeated = new CompletableFuture<>();
+			CompletableFuture<Integer> claimed = new CompletableFuture<>();
+			JdbcTemplate impatient = waiter.transactions.jdbc(Duration.ofSeconds(1));
+
+			holder.transactions.run((status) -> {
+				holder.add(1);
+				claimed.completeAsync(() -> waiter.transactions.run((own) -> {
+					if (claims.incrementAndGet() > 1) {
+						repeated.complete(null);
+					}
+					return GuardedTransactions.claim(() -> "A test",
+							() -> impatient.update("UPDATE counter SET n = 2 * n"));
+				}), GuardedTransactionsTests::inThread);
+				return repeated.join();
+			});
+
+			assertThat(claimed.join()).isOne();
+			assertThat(holder.count()).isEqualTo(2);
+		}
+	}
+
+	private static void inThread(Runnable task) {
+		new Thread(task).start();
+	}
+
+	enum Kind {
+
+		POSTGRESQL("SELECT pg_sleep(%s)", "SHOW idle_in_transaction_session_timeout"),
+
+		MYSQL("SELECT sleep(%s)", "SELECT @@session.wait_timeout");
+
+		private final String sleep;
+
+		private final String limit;
+
+		Kind(String sleep, String limit) {
+			this.sleep = sleep;
+			this.limit = limit;
+		}
+
+		String newDatabase() {
+			String server = (this == MYSQL) ? Servers.mySql() : Servers.postgreSql();
+			String name = "guarded_" + UUID.randomUUID().toString().replace("-", "");
+			new JdbcTemplate(new DriverManagerDataSource(server)).execute("CREATE SCHEMA " + name);
+			String url = (this == MYSQL) ? server.replace("/?", "/%s?".formatted(name))
+					: server + "&currentSchema=" + name;
+			JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+			jdbc.execute("CREATE TABLE counter (n INT)");
+			jdbc.execute("INSERT INTO counter VALUES (0)");
+			return url;
+		}
+
+	}
+
+	/** Has a pool of one connection, so the watch can't borrow another. */
+	private static final class Application implements AutoCloseable {
+
+		private final String url;
+
+		private final DatabaseRelay relay;
+
+		private final HikariDataSource pool = new HikariDataSource();
+
+		private final JdbcTemplate jdbc = new JdbcTemplate(this.pool);
+
+		private final GuardedTransactions transactions;
+
+		Application(String url) throws IOException {
+			this.url = url;
+			this.relay = new DatabaseRelay(url);
+			this.pool.setJdbcUrl(this.relay.url());
+			this.pool.setMaximumPoolSize(1);
+			this.transactions = GuardedTransactions.of(new JdbcTransactionManager(this.pool));
+		}
+
+		int add(int amount) {
+			return this.jdbc.update("UPDATE counter SET n = n + ?", amount);
+		}
+
+		int count() {
+			return this.jdbc.queryForObject("SELECT n FROM counter", Integer.class);
+		}
+
+		@Override
+		public void close() throws IOException {
+			try (this.relay) {
+				this.pool.close();
+			}
+		}
+
+	}
+
+}

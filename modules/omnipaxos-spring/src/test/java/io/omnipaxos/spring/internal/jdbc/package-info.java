@@ -1,0 +1,4 @@
+@NullMarked
+package io.omnipaxos.spring.internal.jdbc;
+
+import org.jspecify.annotations.NullMarked;
