@@ -17,6 +17,7 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
@@ -134,11 +135,20 @@ final class FormerDatabases {
 		}
 	}
 
+	/** Docker Compose and Testcontainers provide such a bean, which replaces the URL. */
+	private boolean isUrlOverridden() {
+		return this.beans.getBeanProvider(JdbcConnectionDetails.class)
+			.stream()
+			.anyMatch((details) -> !details.getClass()
+				.getPackageName()
+				.equals(DataSourceProperties.class.getPackageName()));
+	}
+
 	/** A data source of the application keeps Spring Boot from creating this one. */
 	private Optional<DataSource> ofUrl() {
 		Binder settings = Binder.get(this.environment);
 		String url = settings.bind(DATA_SOURCE + ".url", Object.class).orElse("").toString().strip();
-		if (url.isEmpty() || !connects) {
+		if (url.isEmpty() || !connects || isUrlOverridden()) {
 			return Optional.empty();
 		}
 		Path file = JdbcNodeData.fileOf(url);

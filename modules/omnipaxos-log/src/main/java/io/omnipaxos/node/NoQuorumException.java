@@ -8,6 +8,9 @@ import io.omnipaxos.core.AppendRefusedException;
  * link may be able to execute it. Only nodes that are
  * {@linkplain OmniPaxosNode.Builder#refuseWithoutQuorum() configured to} refuse requests
  * do so. On others, requests wait.
+ * <p>
+ * In the mode {@code database}, it is also thrown during a long outage if the logs get
+ * their connections from the application's pool, as waiting requests could hold them all.
  */
 public class NoQuorumException extends AppendRefusedException {
 

@@ -5,6 +5,8 @@ import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.function.Function;
 
+import javax.sql.DataSource;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,9 +24,10 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 
 /** Makes an instance a learner of the logs in the application's database. */
-final class DatabaseFormation implements ClusterFormation {
+final class DatabaseFormation implements ClusterFormation, LogDatabase {
 
 	private static final Logger logger = LoggerFactory.getLogger(DatabaseFormation.class);
 
@@ -34,6 +37,8 @@ final class DatabaseFormation implements ClusterFormation {
 	private final NodeId self = new NodeId(new SecureRandom().nextLong(SharedStorage.VOTER.value() + 1, MAX_NODE_ID));
 
 	private final String clusterName;
+
+	private final SharedTables tables;
 
 	private final SharedTransport transport;
 
@@ -52,11 +57,13 @@ final class DatabaseFormation implements ClusterFormation {
 	 */
 	DatabaseFormation(String clusterName, SharedTables tables, @Nullable String weakness, long maxBytes) {
 		this.clusterName = clusterName;
+		this.tables = tables;
 		this.weakness = weakness;
 		this.entryLimit = tables.entryLimit();
 		this.embedded = tables.isEmbedded();
 		this.file = tables.isFile();
-		this.transport = new SharedTransport(tables::connect, MemoryStorages.create(maxBytes), instanceName());
+		this.transport = new SharedTransport(tables::connect, MemoryStorages.create(maxBytes), instanceName(),
+				tables::isBorrowing);
 	}
 
 	private String instanceName() {
@@ -71,6 +78,16 @@ final class DatabaseFormation implements ClusterFormation {
 
 	SharedTransport transport() {
 		return this.transport;
+	}
+
+	@Override
+	public boolean isShared() {
+		return true;
+	}
+
+	@Override
+	public int connectionsKeptFrom(DataSource pool) {
+		return this.tables.connectionsKeptFrom(pool);
 	}
 
 	@Override
@@ -120,6 +137,10 @@ final class DatabaseFormation implements ClusterFormation {
 	@Override
 	public void customize(OmniPaxosNode.Builder builder) {
 		this.transport.configure(builder);
+		if (this.tables.isBorrowing()) {
+			logger.info("The logs keep two connections of the application's data source, as they can't open their own."
+					+ " Calls that wait for a log therefore fail if the database is unavailable for ten seconds");
+		}
 		if (this.file) {
 			logger.warn("The database is a file: each machine or container is a separate cluster. If there are several,"
 					+ " set 'spring.datasource.url' to a database server");

@@ -9,6 +9,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +23,7 @@ import org.springframework.context.SmartLifecycle;
  * Refuses a pool that is too small for the logs, just before the node starts: beans may
  * add logs until then. Otherwise, the start would only fail after a timeout.
  */
-final class PoolCheck implements SmartLifecycle {
+final class PoolCheck implements SmartLifecycle, LogDatabase {
 
 	/** One for all logs together, and one for the application. */
 	private static final int MORE = 2;
@@ -62,6 +63,16 @@ final class PoolCheck implements SmartLifecycle {
 			logger.warn("The application may wait for connections without end: {}. Each log keeps a connection, so"
 					+ " the pool needs at least {}", problem, logs.size() + MORE);
 		}
+	}
+
+	@Override
+	public boolean isShared() {
+		return false;
+	}
+
+	@Override
+	public int connectionsKeptFrom(DataSource pool) {
+		return pool.equals(this.dataSource) ? this.nodes.stream().mapToInt((node) -> node.logs().size() + 1).sum() : 0;
 	}
 
 	@Override

@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
@@ -16,41 +19,59 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.core.internal.shared.EntryLimit;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.spring.internal.jdbc.OwnConnections;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
 
 /** The tables in which the instances of a cluster share their logs. */
 final class SharedTables {
 
 	private static final Logger logger = LoggerFactory.getLogger(SharedTables.class);
 
-	/** Two that an instance keeps, and one for the application. */
-	private static final int MIN_CONNECTIONS = 3;
+	private static final int KEPT_CONNECTIONS = 2;
+
+	/** One is for the application. */
+	private static final int MIN_CONNECTIONS = KEPT_CONNECTIONS + 1;
+
+	private static final String SCHEMA = "spring.datasource.hikari.schema";
 
 	private static final Pattern H2_FILE = Pattern.compile("jdbc:h2:(?!mem|tcp:|ssl:)");
 
 	private final DataSource dataSource;
 
+	private final OwnConnections connections;
+
 	private final String cluster;
 
 	SharedTables(DataSource dataSource, String cluster) {
 		this.dataSource = dataSource;
+		this.connections = OwnConnections.like(dataSource);
 		this.cluster = cluster;
 	}
 
 	JdbcSharedStorage connect() {
-		return new JdbcSharedStorage(this.dataSource, this.cluster);
+		return new JdbcSharedStorage(this.connections, this.cluster);
+	}
+
+	/** Returns whether the logs take their connections from the application's pool. */
+	boolean isBorrowing() {
+		return this.connections.isBorrowing();
+	}
+
+	int connectionsKeptFrom(DataSource pool) {
+		return (isBorrowing() && pool.equals(this.dataSource)) ? KEPT_CONNECTIONS : 0;
 	}
 
 	/** Refuses a pool in which the instance or the application would wait without end. */
 	void checkPool(DataSourcePoolMetadataProvider pools) {
 		DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(this.dataSource);
 		Integer most = (pool != null) ? pool.getMax() : null;
-		if (most != null && most > 0 && most < MIN_CONNECTIONS) {
+		if (isBorrowing() && most != null && most > 0 && most < MIN_CONNECTIONS) {
 			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, "database",
 					("needs a pool of at least %s connections, because each instance keeps two, and this pool has %s."
-							+ " With HikariCP, set 'spring.datasource.hikari.maximum-pool-size'")
+							+ " Enlarge it, or give the logs a data source with @OmniPaxosDataSource")
 						.formatted(MIN_CONNECTIONS, most));
 		}
 	}
@@ -64,18 +85,79 @@ final class SharedTables {
 	@Nullable String prepare(OmniPaxosJdbcProperties properties, boolean named, List<String> givenUp) {
 		try (JdbcSharedStorage storage = connect()) {
 			String weakness = storage.weakness();
-			DatabaseInitializationMode mode = properties.getInitializeSchema();
-			if (!properties.getSchema().equals(properties.getDefaultSchemaLocation())) {
-				new OmniPaxosDataSourceScriptDatabaseInitializer(this.dataSource, properties).initializeDatabase();
+			createTables(storage, properties);
+			List<String> clusters = clusters(storage);
+			if (!clusters.contains(this.cluster)) {
+				checkOtherSchemas(storage, givenUp);
 			}
-			else if (mode == DatabaseInitializationMode.ALWAYS
-					|| (mode == DatabaseInitializationMode.EMBEDDED && isEmbedded())) {
-				storage.createTables();
-			}
-			List<String> clusters = storage.clusters();
+			tryOut(storage);
 			claim(storage, clusters.contains(this.cluster), givenUp);
 			checkName(clusters, named);
 			return weakness;
+		}
+	}
+
+	private void createTables(JdbcSharedStorage storage, OmniPaxosJdbcProperties properties) {
+		DatabaseInitializationMode mode = properties.getInitializeSchema();
+		if (!properties.getSchema().equals(properties.getDefaultSchemaLocation())) {
+			new OmniPaxosDataSourceScriptDatabaseInitializer(this.dataSource, properties).initializeDatabase();
+		}
+		else if (mode == DatabaseInitializationMode.ALWAYS
+				|| (mode == DatabaseInitializationMode.EMBEDDED && isEmbedded())) {
+			storage.createTables();
+		}
+	}
+
+	/** A migration may have created the tables in a schema that only it uses. */
+	private static List<String> clusters(JdbcSharedStorage storage) {
+		try {
+			return storage.clusters();
+		}
+		catch (StorageUnavailableException ex) {
+			throw ex;
+		}
+		catch (StorageException ex) {
+			List<String> schemas = storage.otherSchemas().stream().map(OtherSchema::name).toList();
+			throw schemas.isEmpty() ? ex : new InvalidConfigurationPropertyValueException(SCHEMA, null,
+					("must name the schema with the tables omnipaxos_*. They are in %s, and the connections don't search"
+							+ " there. To keep searching other schemas, too, add 'currentSchema=%s,public' to the URL"
+							+ " instead. %s")
+						.formatted(schemas, schemas.get(0), ex.getMessage()));
+		}
+	}
+
+	/**
+	 * An instance must not start empty because its tables are hidden. A schema outside of
+	 * the search path may be that of another environment.
+	 */
+	private void checkOtherSchemas(JdbcSharedStorage storage, List<String> givenUp) {
+		String id = JdbcSharedStorage.storageIdOf(this.cluster);
+		for (OtherSchema schema : givenUp.contains(id) ? List.<OtherSchema>of() : storage.otherSchemasWithLogs()) {
+			String problem = "The logs of '%s' are in the schema %s, but the connections find tables without them"
+				.formatted(this.cluster, schema.name());
+			if (schema.hidden()) {
+				throw new InvalidConfigurationPropertyValueException(SCHEMA, null,
+						("%s first. Move the tables with ALTER TABLE ... SET SCHEMA after dropping the empty ones, or"
+								+ " name that schema here. To start empty, set 'omnipaxos.storage.given-up' to '%s'")
+							.formatted(problem, id));
+			}
+			logger.warn("This instance starts with empty logs. {}. If they belong to this application, stop it, and set"
+					+ " '{}'", problem, SCHEMA);
+		}
+	}
+
+	private static void tryOut(JdbcSharedStorage storage) {
+		try {
+			storage.tryOut();
+		}
+		catch (StorageUnavailableException ex) {
+			logger.debug("The logs wait for the database, and report it", ex);
+		}
+		catch (StorageException ex) {
+			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, "database",
+					("%s. The user needs SELECT, INSERT, UPDATE and DELETE on the tables omnipaxos_*, and"
+							+ " docs/deploy/database.md lists the databases and proxies that work")
+						.formatted(ex.getMessage()));
 		}
 	}
 

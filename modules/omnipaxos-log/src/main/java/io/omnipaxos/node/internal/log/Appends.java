@@ -222,8 +222,7 @@ public final class Appends {
 	}
 
 	/**
-	 * The replica has stopped, and the outcome of its proposals is unknown. For the log's
-	 * thread.
+	 * Ends the wait for the proposals, whose outcome is unknown. For the log's thread.
 	 */
 	public void failAll(OutcomeUnknownException reason) {
 		this.pending.failAll(reason);

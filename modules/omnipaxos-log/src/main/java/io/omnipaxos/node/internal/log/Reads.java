@@ -110,6 +110,11 @@ public final class Reads {
 		answer(waiters, Long.MAX_VALUE, (waiter) -> waiter.failed(reason));
 	}
 
+	/** Ends the wait of the barriers that have no answer yet. For the log's thread. */
+	public void failBarriers(RuntimeException reason) {
+		failAll(this.barriers, reason);
+	}
+
 	/** The replica has stopped. For the log's thread. */
 	public void failAll(ReplicaStoppedException reason) {
 		failAll(this.barriers, reason);

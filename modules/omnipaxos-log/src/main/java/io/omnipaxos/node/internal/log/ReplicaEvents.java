@@ -20,6 +20,7 @@ import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.wire.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Tells listeners and subscriptions about events of a log. Logs their exceptions. */
 public final class ReplicaEvents {
@@ -46,6 +47,8 @@ public final class ReplicaEvents {
 
 	private final Supplier<Map<NodeId, String>> names;
 
+	private Level elections = Level.INFO;
+
 	/**
 	 * Creates an object without subscriptions.
 	 * @param names returns names of nodes that are better than their numbers
@@ -57,6 +60,11 @@ public final class ReplicaEvents {
 		this.relay = new DecidedRelay(this.taps, "omnipaxos-listeners-%s".formatted(log));
 		this.forgetfulTrim = forgetfulTrim;
 		this.listeners = List.copyOf(listeners);
+	}
+
+	/** The log has the same voter permanently. To be called before the replica starts. */
+	public void hideElections() {
+		this.elections = Level.DEBUG;
 	}
 
 	/** Returns the name of the log. */
@@ -94,8 +102,9 @@ public final class ReplicaEvents {
 		}
 		else if (notice instanceof Notice.LeaderChanged change) {
 			NodeId leader = change.leader();
-			logger.info("Log {}: {} leads with ballot {}", this.log, (leader != null) ? name(leader) : "no node",
-					change.ballot());
+			logger.atLevel(this.elections)
+				.log("Log {}: {} leads with ballot {}", this.log, (leader != null) ? name(leader) : "no node",
+						change.ballot());
 			tellListeners((listener) -> listener.leaderChanged(this.log, change));
 		}
 		else if (notice instanceof Notice.Stopped stopped) {

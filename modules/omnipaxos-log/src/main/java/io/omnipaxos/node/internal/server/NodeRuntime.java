@@ -371,6 +371,9 @@ public final class NodeRuntime implements TransportHandler {
 		TypeCheck.check(type, opened, config.cluster().peersOf(config.server().pid()).isEmpty());
 		ReplicaEvents events = new ReplicaEvents(type.name(), this.listeners,
 				new ForgetfulTrim(this.storage.storageId(), config.cluster().nodes().size()), this.transport::names);
+		if (this.fixedVoters != null && config.cluster().nodes().size() == 1) {
+			events.hideElections();
+		}
 		return new Replica(config, opened, this.storage.storageId(), SnapshotSource.of(type), this.snapshots,
 				new Outbound(type.name(), this.transport), events, new Pulse(tolerance()));
 	}

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * requests are refused until the node has reached others.</li>
  * <li>A node can be told to {@linkplain #refuseWrites refuse all writes}.</li>
  * <li>So can its {@link WriteBarrier}.</li>
+ * <li>A transport can have {@linkplain #refuseAll reads refused, too}.</li>
  * </ul>
  */
 public final class RequestGate {
@@ -35,6 +36,8 @@ public final class RequestGate {
 	private volatile int silence;
 
 	private volatile @Nullable String objection;
+
+	private volatile @Nullable String outage;
 
 	private volatile @Nullable ReplicaView view;
 
@@ -78,8 +81,20 @@ public final class RequestGate {
 		this.objection = reason;
 	}
 
+	/**
+	 * Refuses writes and read barriers from now on.
+	 * @param reason why, or {@code null} to accept them again
+	 */
+	public void refuseAll(@Nullable String reason) {
+		this.outage = reason;
+	}
+
 	/** Returns why a caller that reads or writes is refused, or {@code null}. */
 	@Nullable AppendRefusedException refusal() {
+		String reason = this.outage;
+		if (reason != null) {
+			return new NoQuorumException(reason);
+		}
 		return (!this.needsQuorum || this.silence < this.patience || hearsOrHasFailed()) ? null : new NoQuorumException(
 				"Log %s: this node reaches neither a leader nor a majority of the nodes".formatted(this.log));
 	}

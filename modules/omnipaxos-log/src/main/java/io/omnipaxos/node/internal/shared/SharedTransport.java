@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -60,19 +61,29 @@ public final class SharedTransport implements Transport {
 
 	private final LocalLogs locals;
 
+	private final WaitLimit waitLimit;
+
 	private volatile @Nullable Running running;
 
 	private volatile @Nullable Throwable failure;
 
 	private volatile boolean closed;
 
+	/** Creates a transport whose connections no caller can hold. */
+	public SharedTransport(Supplier<SharedStorage> connections, StorageFactory memory, String name) {
+		this(connections, memory, name, () -> false);
+	}
+
 	/**
 	 * Creates a transport.
 	 * @param connections returns a new connection to the shared storage
 	 * @param memory holds this instance's copies of the logs, and is empty
 	 * @param name name of this instance for operators, such as that of its host
+	 * @param pooled whether the connections come from a pool that callers use, too
 	 */
-	public SharedTransport(Supplier<SharedStorage> connections, StorageFactory memory, String name) {
+	public SharedTransport(Supplier<SharedStorage> connections, StorageFactory memory, String name,
+			BooleanSupplier pooled) {
+		this.waitLimit = new WaitLimit(pooled);
 		this.connections = connections;
 		this.locals = new LocalLogs(memory, connections);
 		this.name = name;
@@ -150,7 +161,12 @@ public final class SharedTransport implements Transport {
 	private void take(Running now, String log, Message message) {
 		if (message instanceof HeartbeatRequest beat) {
 			long length = now.loop().length(log);
-			if (length >= 0 && problem() == null) {
+			String problem = problem();
+			now.logs()
+				.stream()
+				.filter((one) -> one.name().equals(log))
+				.forEach((one) -> this.waitLimit.check(one, (this.failure == null) ? problem : null));
+			if (length >= 0 && problem == null) {
 				answer(log,
 						new HeartbeatReply(beat.session(), beat.round(), LogFeed.BALLOT, LogFeed.BALLOT, true, length));
 			}
