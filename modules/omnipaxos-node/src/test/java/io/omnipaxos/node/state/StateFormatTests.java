@@ -21,7 +21,7 @@ class StateFormatTests {
 
 	private static final byte[] JSON = "{\"next\":\"of another log\"}".getBytes(StandardCharsets.UTF_8);
 
-	private static final long NOW = Instant.now().toEpochMilli();
+	private static final long NOW = Instant.parse("2027-01-31T03:00:00Z").toEpochMilli();
 
 	@Test
 	void everyKindOfCommandIsRecognised() {
