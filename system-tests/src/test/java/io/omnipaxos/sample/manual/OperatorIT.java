@@ -11,6 +11,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +24,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OperatorIT {
 
 	private static final int MOST_NODES = 4;
+
+	private static final String SECRET = "0123456789".repeat(4);
+
+	/** Its endpoint is read-only, so it only accepts what its health advises. */
+	private static final String IN_MEMORY = "java -jar app.jar --omnipaxos.storage.type=memory"
+			+ " --omnipaxos.peer-address=http://kv-{pid}:8080 --omnipaxos.transport.secret=" + SECRET
+			+ " --management.endpoint.omnipaxos.access=read-only";
 
 	private final Path directory = Terminal.emptyDirectory("operator");
 
@@ -74,10 +83,46 @@ class OperatorIT {
 			.contains("Log keyValue: copying 1 ");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "docs/advanced/lost-majority.md", "docs/operate/actuator.md" })
+	void theLastNodeContinuesAloneAsThePageSays(String page) throws IOException {
+		List<Terminal> nodes = List.of(host(1), host(2));
+		nodes.forEach((node) -> node.type(IN_MEMORY + " --omnipaxos.cluster.nodes=1,2"));
+		Terminal operator = host(0);
+		operator.type(until("curl -f -X PUT -d 42 http://kv-1:8080/kv/answer"));
+		nodes.get(1).close();
+		operator.type(until("curl -s http://kv-1:8080/actuator/health | grep alone"));
+
+		operator.type(Manual.find(Reader.RESCUER, page, "alone"));
+
+		assertThat(operator.type(until("curl -f http://kv-1:8080/kv/answer"))).contains("\"value\":42");
+	}
+
+	@Test
+	void anEmptyStartIsAcceptedAsThePageSays() throws IOException {
+		Terminal node = host(1);
+		Terminal operator = host(0);
+		node.type(IN_MEMORY + " --omnipaxos.cluster.nodes=1");
+		operator.type(until("curl -f -X PUT -d 10 http://kv-1:8080/stock/book"));
+		operator.type("curl -f -d '{\"quantity\":2}' http://kv-1:8080/stock/book/sales");
+		operator.type(until("curl -s http://kv-1:8080/stock/book/sales | grep -x 2"));
+		node.close();
+		node.type(IN_MEMORY + " --omnipaxos.cluster.nodes=1");
+		operator.type(until("curl -s http://kv-1:8080/actuator/health | grep empty-start"));
+
+		operator.type(Manual.find(Reader.RESCUER, "docs/state/projections.md", "acceptEmptyStart"));
+
+		operator.type(until("curl -f -X PUT -d 10 http://kv-1:8080/stock/book"));
+	}
+
+	private static String until(String command) {
+		return "until %s; do sleep 1; done".formatted(command);
+	}
+
 	/** Opens a terminal on a host. For zero, the host has no node. */
 	private Terminal host(int pid) throws IOException {
 		StringBuilder names = new StringBuilder();
-		StringBuilder connections = new StringBuilder();
+		StringBuilder connections = new StringBuilder("connect-to = \"127.0.0.1:8080:127.0.1.1:8080\"\n");
 		for (int other = 1; other <= MOST_NODES; other++) {
 			names.append("127.0.1.%s kv-%s\n".formatted(other, other));
 			connections.append("connect-to = \"kv-%s:8080:127.0.1.%s:8080\"\n".formatted(other, other));
@@ -88,11 +133,13 @@ class OperatorIT {
 		if (!Files.exists(jar)) {
 			Files.createLink(jar, Path.of(System.getProperty("sample.jar")));
 		}
-		Map<String, String> environment = new HashMap<>(Map.of("CURL_HOME", this.directory.toString(), "http_proxy", "",
-				"SERVER_ADDRESS", "127.0.1." + pid, "SERVER_PORT", "8080", "NODE", Integer.toString(pid)));
+		Map<String, String> environment = new HashMap<>(
+				Map.of("CURL_HOME", this.directory.toString(), "http_proxy", "", "SERVER_ADDRESS", "127.0.1." + pid,
+						"SERVER_PORT", "8080", "NODE", Integer.toString(pid), "SECRET", SECRET));
 		// A cache that only later versions of Java support is skipped.
 		environment.put("JAVA_TOOL_OPTIONS",
-				"-Xmx256m -XX:+IgnoreUnrecognizedVMOptions -Djdk.net.hosts.file=" + hosts.toAbsolutePath());
+				"-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions"
+						+ " -Djdk.net.hosts.file=" + hosts.toAbsolutePath());
 		Terminal terminal = new Terminal(this.directory, environment);
 		this.terminals.add(terminal);
 		return terminal;

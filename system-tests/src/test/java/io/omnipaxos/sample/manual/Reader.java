@@ -18,6 +18,9 @@ enum Reader {
 	OPERATOR("docs/(advanced/(faster-start|maintenance|members)|operate/actuator)\\.md",
 			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
 
+	/** Follows the advice of a node's health, on its host: {@link OperatorIT}. */
+	RESCUER("docs/(advanced/lost-majority|operate/actuator|state/projections)\\.md", "curl .*http://127.0.0.1:8080/"),
+
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
 	MOVER("docs/(operate/(backup|restore|storage-tool)|advanced/moving)\\.md", "java |curl ");
 
