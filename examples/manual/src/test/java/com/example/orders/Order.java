@@ -1,0 +1,4 @@
+package com.example.orders;
+
+record Order(String sku, long cents) {
+}

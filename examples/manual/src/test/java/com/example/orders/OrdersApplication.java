@@ -1,0 +1,8 @@
+package com.example.orders;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class OrdersApplication {
+
+}

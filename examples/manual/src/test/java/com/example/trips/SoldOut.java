@@ -1,0 +1,7 @@
+package com.example.trips;
+
+class SoldOut extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+}

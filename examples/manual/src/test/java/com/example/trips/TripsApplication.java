@@ -1,0 +1,8 @@
+package com.example.trips;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class TripsApplication {
+
+}
