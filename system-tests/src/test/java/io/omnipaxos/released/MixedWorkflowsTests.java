@@ -100,6 +100,11 @@ class MixedWorkflowsTests {
 			start(node, true).runWorkflows(true);
 		}
 		assertThat(call(() -> this.nodes.get(0).result("trip"))).isEqualTo("trip/hotel unchanged x");
+		checkEffects();
+	}
+
+	/** Each step has run once, in the release that had its workflow. */
+	private void checkEffects() {
 		List<String> expected = new ArrayList<>(steps("a", "previous", "today"));
 		expected.addAll(steps("b", "today", "previous"));
 		expected.addAll(steps("c", "today", "previous"));
