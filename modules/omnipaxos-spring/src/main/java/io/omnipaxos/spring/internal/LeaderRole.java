@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 import io.omnipaxos.node.lock.ClusterLock;
@@ -49,6 +50,9 @@ public final class LeaderRole {
 	private final ReentrantReadWriteLock running = new ReentrantReadWriteLock();
 
 	private final Set<Interruption> interruptions = ConcurrentHashMap.newKeySet();
+
+	/** Counts the methods that have started, and not returned. */
+	private final AtomicInteger methods = new AtomicInteger();
 
 	private volatile @Nullable ClusterLock held;
 
@@ -160,7 +164,13 @@ public final class LeaderRole {
 			if (lock == null || !lock.isHeld() || (ends && !within)) {
 				return notRun;
 			}
-			return interrupt ? runInterruptibly(lock, work) : work.with(lock);
+			this.methods.incrementAndGet();
+			try {
+				return interrupt ? runInterruptibly(lock, work) : work.with(lock);
+			}
+			finally {
+				this.methods.decrementAndGet();
+			}
 		}
 		finally {
 			this.running.readLock().unlock();
@@ -238,16 +248,34 @@ public final class LeaderRole {
 
 	}
 
+	/**
+	 * A method that has outlasted the role may hang, as on a connection that a fail-over
+	 * has left silent, and block the scheduler. So this node then lets the others ask
+	 * first, and only takes the role again if none does.
+	 */
 	private final class Holder implements LockLoop.Holder {
+
+		/** When this node last passed on the role, unless it has had it since. */
+		private @Nullable Long passedAt;
 
 		@Override
 		public boolean isAble() {
-			return LeaderRole.this.listener.isAble();
+			Long passed = this.passedAt;
+			return LeaderRole.this.listener.isAble() && (passed == null || LeaderRole.this.methods.get() == 0
+					|| System.nanoTime() - passed > ClusterLocks.LEASE.toNanos());
 		}
 
 		@Override
 		public void hold(Tenure tenure) {
-			lead(tenure);
+			if (this.passedAt == null && LeaderRole.this.methods.get() > 0) {
+				logger.warn("A method with the role {} is still running since this node lost that role. Another node"
+						+ " gets the role first", LeaderRole.this.name);
+				this.passedAt = System.nanoTime();
+			}
+			else {
+				this.passedAt = null;
+				lead(tenure);
+			}
 		}
 
 	}

@@ -58,6 +58,29 @@ class LeaderRoleTests {
 		}
 	}
 
+	@Test
+	void aNodeWhoseMethodOutlastsTheRoleLetsAnotherAskFirst() throws Throwable {
+		try (LocalCluster cluster = new LocalCluster(ClusterLocks.log())) {
+			List<ClusterLocks> locks = Stream.of(0, 1, 2).map(cluster::node).map(ClusterLocks::on).toList();
+			cluster.start();
+			Node first = new Node();
+			Node second = new Node();
+			LeaderRole role = new LeaderRole("pay", locks.get(0), first);
+			await().until(() -> first.leads);
+
+			LeaderRole next = (LeaderRole) role.run(false, null, (lock) -> {
+				lock.close();
+				await().during(Duration.ofSeconds(1)).until(() -> !first.leads);
+				LeaderRole late = new LeaderRole("pay", locks.get(1), second);
+				await().until(() -> second.leads);
+				return late;
+			});
+
+			assertThat(first.grants).hasValue(1);
+			assertThat(LeaderRole.stopAll(List.of(role, next))).succeedsWithin(Duration.ofSeconds(20));
+		}
+	}
+
 	/** The node checks every second while it has a role. */
 	@Test
 	void waitingTakesNoMemory() {
