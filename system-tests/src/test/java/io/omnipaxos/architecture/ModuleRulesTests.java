@@ -74,7 +74,7 @@ class ModuleRulesTests {
 					List.of("io.omnipaxos.core.internal.copy", "io.omnipaxos.node.internal.backup",
 							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.storage.internal.url",
 							"io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared",
-							"io.omnipaxos.spring.internal")), //
+							"io.omnipaxos.spring.internal", "io.omnipaxos.spring.internal.jdbc")), //
 			Map.entry("omnipaxos-simulation",
 					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
