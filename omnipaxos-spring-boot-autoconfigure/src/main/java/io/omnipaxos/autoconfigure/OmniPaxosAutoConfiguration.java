@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
+import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.internal.settings.SettingsCheck;
@@ -177,6 +178,12 @@ public final class OmniPaxosAutoConfiguration {
 	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node,
 			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<Replicated<?>> states) {
 		return new ProgressWatch(node, scheduler, states.stream().toList());
+	}
+
+	@Bean
+	NewLogWarning omniPaxosNewLogWarning(OmniPaxosNode node, ProgressWatch watch,
+			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, Environment environment) {
+		return new NewLogWarning(node, watch.health(), scheduler, environment);
 	}
 
 }

@@ -80,7 +80,8 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("io.omnipaxos.spring.internal", "io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring-boot-starter-messaging", List.of("io.omnipaxos.node.state.internal")), //
-			Map.entry("omnipaxos-spring-boot-starter-session", List.of("io.omnipaxos.node.state.internal")), //
+			Map.entry("omnipaxos-spring-boot-starter-session",
+					List.of("io.omnipaxos.node.state.internal", "io.omnipaxos.autoconfigure.internal")), //
 			Map.entry("omnipaxos-work", List.of("io.omnipaxos.node.lock.internal")), //
 			Map.entry("omnipaxos-spring", List.of("io.omnipaxos.node.lock.internal",
 					"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal")));
@@ -244,7 +245,7 @@ class ModuleRulesTests {
 	void nothingReadsObjectsWhoseClassesTheSenderChooses(String module) {
 		// Session attributes: only from authenticated peers, and with limits.
 		noClasses().that()
-			.doNotHaveFullyQualifiedName("io.omnipaxos.session.AttributeCodec")
+			.haveNameNotMatching("io\\.omnipaxos\\.session\\.JavaSerialization(\\$.*)?")
 			.should(dependOnClassesThat(named("java.io", "ObjectInputStream", "ObjectOutputStream", "Externalizable")
 				.or(resideInAnyPackage("java.beans..", "java.rmi.."))
 				.or(named("com.fasterxml.jackson.annotation", "JsonTypeInfo"))))

@@ -67,7 +67,11 @@ final class Broadcast implements EventsListener<Send>, AutoCloseable {
 	}
 
 	<C extends Content> void receive(Class<C> type, Consumer<C> receiver) {
-		this.receivers.put(type, (content) -> receiver.accept(type.cast(content)));
+		this.receivers.merge(type, (content) -> receiver.accept(type.cast(content)), Consumer::andThen);
+	}
+
+	boolean hasReceivers() {
+		return !this.receivers.isEmpty();
 	}
 
 	void send(Content content) {

@@ -66,6 +66,10 @@ final class EventBridge implements ApplicationListener<PayloadApplicationEvent<?
 			.toList();
 	}
 
+	boolean hasEvents() {
+		return !this.codecs.isEmpty();
+	}
+
 	/** A listener that fails would keep an event from those after it. */
 	@Override
 	public int getOrder() {

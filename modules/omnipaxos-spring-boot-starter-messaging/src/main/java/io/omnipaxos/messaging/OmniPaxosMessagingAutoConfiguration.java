@@ -7,6 +7,8 @@ import io.omnipaxos.messaging.Messages.JsonEvent;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -17,9 +19,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.broker.AbstractBrokerMessageHandler;
 import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
@@ -28,13 +32,15 @@ import org.springframework.messaging.support.AbstractSubscribableChannel;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that passes the messages of the
- * simple STOMP broker, and each {@link ClusterEvent}, to the other instances. An
- * application with a broker relay keeps that.
+ * simple STOMP broker, its users, and each {@link ClusterEvent}, to the other instances.
+ * An application with a broker relay keeps that.
  *
  * @since 0.1.0
  */
 @AutoConfiguration
 public final class OmniPaxosMessagingAutoConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosMessagingAutoConfiguration.class);
 
 	private static final String ENABLED = "omnipaxos.messaging.enabled";
 
@@ -55,8 +61,22 @@ public final class OmniPaxosMessagingAutoConfiguration {
 	EventBridge omniPaxosEventBridge(Broadcast broadcast, ApplicationContext context) {
 		EventBridge bridge = new EventBridge(broadcast, context,
 				AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
-		broadcast.receive(JsonEvent.class, bridge::deliver);
+		if (bridge.hasEvents()) {
+			broadcast.receive(JsonEvent.class, bridge::deliver);
+		}
 		return bridge;
+	}
+
+	@Bean
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	ApplicationListener<ContextRefreshedEvent> omniPaxosMessagingSetupCheck(ApplicationContext context) {
+		return (event) -> {
+			if (event.getApplicationContext() == context && !context.getBean(Broadcast.class).hasReceivers()) {
+				logger.warn("The messaging starter does nothing, because the application has neither a simple STOMP"
+						+ " broker nor a @ClusterEvent. To reach a WebSocketHandler or an SseEmitter at all instances,"
+						+ " publish a @ClusterEvent. Otherwise remove the starter, or set '{}=false'", ENABLED);
+			}
+		};
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -66,8 +86,13 @@ public final class OmniPaxosMessagingAutoConfiguration {
 	static class SimpleBroker {
 
 		@Bean
+		static UserRegistrySharing omniPaxosUserRegistrySharing() {
+			return new UserRegistrySharing();
+		}
+
+		@Bean
 		@Lazy(false)
-		SmartInitializingSingleton omniPaxosStompBridge(Broadcast broadcast,
+		SmartInitializingSingleton omniPaxosStompBridge(Broadcast broadcast, UserRegistrySharing registry,
 				@Qualifier("brokerChannel") AbstractSubscribableChannel brokerChannel,
 				@Qualifier("clientInboundChannel") AbstractSubscribableChannel clientChannel,
 				@Qualifier("brokerMessagingTemplate") SimpMessagingTemplate template,
@@ -78,6 +103,7 @@ public final class OmniPaxosMessagingAutoConfiguration {
 				if (simple instanceof SimpleBrokerMessageHandler broker && relay == null) {
 					new StompBridge(broadcast, brokerChannel, broker, users, template.getUserDestinationPrefix())
 						.connect(clientChannel);
+					registry.connect(broadcast);
 				}
 			};
 		}

@@ -8,14 +8,28 @@ import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.messaging.Messages.JsonEvent;
 import io.omnipaxos.messaging.Messages.Send;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.silent.Silent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @Tag("full")
 class BroadcastTests {
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void applicationWithNothingToBroadcastGetsAWarning(CapturedOutput output) {
+		TestCluster.start(1, List.of(News.class), List.of(), false).close();
+		assertThat(output).doesNotContain("does nothing");
+		TestCluster.start(1, List.of(Silent.class), List.of(), false).close();
+		assertThat(output).contains("The messaging starter does nothing");
+	}
 
 	@Test
 	void errorOfAListenerDropsOnlyItsMessage() {

@@ -33,6 +33,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.stomp.StompHeaders;
 import org.springframework.messaging.simp.stomp.StompSession;
 import org.springframework.messaging.simp.stomp.StompSessionHandlerAdapter;
+import org.springframework.messaging.simp.user.SimpSubscription;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Propagation;
@@ -107,6 +108,35 @@ class MessagingTests {
 	}
 
 	@Test
+	void registryHasTheUsersOfAllInstancesUntilTheyDisconnect() {
+		List<Browser> tabs = List.of(browser(1, "fay"), browser(2, "fay"));
+		this.cluster.running().forEach((node) -> await().untilAsserted(() -> {
+			assertThat(registry(node).getUsers()).filteredOn((user) -> user.getName().equals("fay"))
+				.singleElement()
+				.satisfies((user) -> assertThat(user.getSessions()).hasSize(2))
+				.satisfies((user) -> assertThat(user.getPrincipal().getName()).isEqualTo("fay"));
+			assertThat(registry(node).findSubscriptions((any) -> any.getSession().getUser().getName().equals("fay")))
+				.map(SimpSubscription::getDestination)
+				.containsExactlyInAnyOrder("/topic/news", "/topic/news", "/user/queue/own", "/user/queue/own");
+		}));
+		tabs.forEach((tab) -> tab.session.disconnect());
+		this.browsers.clear();
+		await().until(() -> registry(3).getUserCount() == 0);
+	}
+
+	@Test
+	void usersOfAStoppingInstanceGoOfflineAndAStartingOneGetsThoseOfTheOthers() {
+		browser(3, "hal");
+		this.browsers.clear();
+		browser(1, "gus");
+		await().until(() -> registry(1).getUser("hal") != null);
+		this.cluster.bean(3, UserRegistrySharing.class).stop();
+		await().until(() -> registry(1).getUser("hal") == null);
+		this.cluster.restart(3);
+		await().until(() -> registry(3).getUser("gus") != null);
+	}
+
+	@Test
 	void mappingReachesAnotherUserAtAllInstances() {
 		Browser sender = browser(1, "ann");
 		List<Browser> tabs = List.of(browser(1, "bob"), browser(2, "bob"));
@@ -133,6 +163,7 @@ class MessagingTests {
 		Browser named = browser(1, "eve");
 		String id = this.cluster.bean(1, SimpUserRegistry.class).getUser("eve").getSessions().iterator().next().getId();
 		Browser tab = browser(3, "eve");
+		await().until(() -> registry(2).getUser("eve") != null && registry(2).getUser("eve").getSession(id) != null);
 		for (long node = 1; node <= 2; node++) {
 			SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create();
 			headers.setSessionId(id);
@@ -332,6 +363,10 @@ class MessagingTests {
 
 	private List<Headline> headlines(long node) {
 		return this.cluster.bean(node, News.class).received;
+	}
+
+	private SimpUserRegistry registry(long node) {
+		return this.cluster.bean(node, SimpUserRegistry.class);
 	}
 
 	private SimpMessagingTemplate template(long node) {

@@ -1,5 +1,6 @@
 package io.omnipaxos.session;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
 
 /**
@@ -10,7 +11,8 @@ final class AllowedClasses {
 
 	/** Libraries whose objects ordinary applications keep in sessions. */
 	private static final List<String> USUAL = List.of("java.sql", "javax.naming.ldap.LdapName", "jakarta.servlet",
-			"org.springframework", "com.nimbusds", "org.hibernate.collection", "com.google.common.collect", "kotlin");
+			"org.springframework", "com.nimbusds", "net.minidev.json.JSONObject", "net.minidev.json.JSONArray",
+			"org.hibernate.collection", "org.hibernate.proxy", "com.google.common.collect", "kotlin");
 
 	/**
 	 * Parts of the JDK and of Spring that call what the bytes say, or read more bytes.
@@ -45,6 +47,13 @@ final class AllowedClasses {
 
 	boolean contains(Class<?> type) {
 		return this.decisions.get(type);
+	}
+
+	/** Returns what to do about a class that is not allowed. */
+	static String adviceFor(Class<?> type) {
+		return (isIn(DANGEROUS, type) || Proxy.isProxyClass(type))
+				? "Reading it could run any code. Make the field that refers to it transient"
+				: "Add its package to 'omnipaxos.session.allowed-packages'";
 	}
 
 	private boolean decide(Class<?> type) {

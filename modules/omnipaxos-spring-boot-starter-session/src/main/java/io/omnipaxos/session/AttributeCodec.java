@@ -1,13 +1,10 @@
 package io.omnipaxos.session;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InvalidClassException;
-import java.io.ObjectInputFilter;
-import java.io.ObjectInputStream;
 import java.io.ObjectStreamException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,19 +15,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.core.ConfigurableObjectInputStream;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.core.convert.support.GenericConversionService;
-import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.session.MapSession;
 import org.springframework.util.ReflectionUtils;
 
-/**
- * Makes bytes of attributes, and attributes of bytes. With Java serialization, the writer
- * of the bytes chooses the classes, so they are filtered, and only read if all peers are
- * authenticated. Thread-safe.
- */
+/** Makes bytes of attributes, and attributes of bytes. Thread-safe. */
 final class AttributeCodec {
 
 	private static final Logger logger = LoggerFactory.getLogger(AttributeCodec.class);
@@ -38,11 +31,6 @@ final class AttributeCodec {
 	private static final TypeDescriptor OBJECT = TypeDescriptor.valueOf(Object.class);
 
 	private static final TypeDescriptor BYTES = TypeDescriptor.valueOf(byte[].class);
-
-	private static final int MAX_DEPTH = 100;
-
-	/** The table of a hash map may be longer than the bytes of its entries. */
-	private static final int ELEMENTS_PER_BYTE = 8;
 
 	private final ConversionService conversions;
 
@@ -61,43 +49,13 @@ final class AttributeCodec {
 		this.check = check;
 	}
 
-	static AttributeCodec javaSerialization(@Nullable ClassLoader classLoader, AllowedClasses allowed) {
+	static AttributeCodec javaSerialization(AllowedClasses allowed, ConfigurableBeanFactory beans) {
+		JavaSerialization serialization = new JavaSerialization(allowed, new Singletons(beans));
 		GenericConversionService conversions = new GenericConversionService();
-		conversions.addConverter(Object.class, byte[].class, new SerializingConverter());
-		conversions.addConverter(byte[].class, Object.class, (bytes) -> deserialize(bytes, classLoader, allowed));
+		conversions.addConverter(Object.class, byte[].class, serialization::write);
+		conversions.addConverter(byte[].class, Object.class, serialization::read);
 		// What can't be read again would log the user out at the next request.
-		return new AttributeCodec(conversions, (bytes) -> deserialize(bytes, classLoader, allowed));
-	}
-
-	private static Object deserialize(byte[] bytes, @Nullable ClassLoader classLoader, AllowedClasses allowed) {
-		try (ObjectInputStream in = new ConfigurableObjectInputStream(new ByteArrayInputStream(bytes), classLoader)) {
-			in.setObjectInputFilter(
-					ObjectInputFilter.merge((next) -> check(next, bytes.length, allowed), in.getObjectInputFilter()));
-			return in.readObject();
-		}
-		catch (IOException | ClassNotFoundException ex) {
-			throw new IllegalArgumentException(ex);
-		}
-	}
-
-	/** Rejects by an exception, because a status has no reason. */
-	private static ObjectInputFilter.Status check(ObjectInputFilter.FilterInfo next, int size, AllowedClasses allowed) {
-		Class<?> type = next.serialClass();
-		if (type != null && !allowed.contains(type)) {
-			throw rejection("%s is not allowed in sessions. Add its package to 'omnipaxos.session.allowed-packages'"
-				.formatted(type.getTypeName()));
-		}
-		if (next.depth() > MAX_DEPTH) {
-			throw rejection("Objects are nested more than %s deep. Store a flatter value".formatted(MAX_DEPTH));
-		}
-		if (next.arrayLength() > (long) ELEMENTS_PER_BYTE * size) {
-			throw rejection("An array is longer than its content");
-		}
-		return ObjectInputFilter.Status.UNDECIDED;
-	}
-
-	private static RuntimeException rejection(String reason) {
-		return new UncheckedIOException(new InvalidClassException(reason));
+		return new AttributeCodec(conversions, serialization::read);
 	}
 
 	byte[] encode(String name, Object value) {
@@ -123,7 +81,7 @@ final class AttributeCodec {
 	 */
 	private static void erasePasswords(Throwable failure) {
 		Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(MAX_DEPTH)
+			.limit(JavaSerialization.MAX_DEPTH)
 			.forEach((cause) -> callIfPresent(callIfPresent(cause, "getAuthenticationRequest"), "eraseCredentials"));
 	}
 
@@ -149,6 +107,26 @@ final class AttributeCodec {
 
 	private byte[] serialize(Object value) {
 		return (byte[]) Objects.requireNonNull(this.conversions.convert(value, OBJECT, BYTES));
+	}
+
+	/**
+	 * Returns {@code null} if an attribute can't be read: that may be the one that
+	 * restricts the user.
+	 */
+	@Nullable MapSession decodeAll(String id, StoredSession stored) {
+		MapSession session = new MapSession(id);
+		session.setCreationTime(Instant.ofEpochMilli(stored.created()));
+		session.setLastAccessedTime(Instant.ofEpochMilli(stored.accessed()));
+		session.setMaxInactiveInterval(
+				(stored.timeout() < 0) ? Duration.ofSeconds(-1) : Duration.ofMillis(stored.timeout()));
+		for (Map.Entry<String, byte[]> attribute : stored.attributes().entrySet()) {
+			Object value = decode(attribute.getKey(), attribute.getValue());
+			if (value == null) {
+				return null;
+			}
+			session.setAttribute(attribute.getKey(), value);
+		}
+		return session;
 	}
 
 	/** Returns {@code null} if this release can't read the attribute. */

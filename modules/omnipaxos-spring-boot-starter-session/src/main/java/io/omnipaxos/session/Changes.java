@@ -22,8 +22,10 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 record Changes(long created, long accessed, @Nullable Long timeout, String principal, Map<String, byte[]> set,
 		Map<String, String> expected, List<String> removed) {
 
+	static final String SECURITY_CONTEXT = "SPRING_SECURITY_CONTEXT";
+
 	/** The attributes that say who is logged in. */
-	private static final List<String> LOGIN = List.of("SPRING_SECURITY_CONTEXT",
+	private static final List<String> LOGIN = List.of(SECURITY_CONTEXT,
 			FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
 
 	/** Expects any value. */

@@ -1,33 +1,27 @@
 package io.omnipaxos.session;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.TreeMap;
 
-import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.session.SessionTable.Delete;
 import io.omnipaxos.session.SessionTable.Outcome;
 import io.omnipaxos.session.SessionTable.Save;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.MapSession;
+import org.springframework.session.Session;
 import org.springframework.session.SessionIdGenerator;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Spring Session's way to the sessions in the replicated state. Reads are linearizable: a
  * local read could miss a login or a logout. Thread-safe.
  */
 final class ClusterSessionRepository implements FindByIndexNameSessionRepository<ClusterSession>, AutoCloseable {
-
-	private static final Logger logger = LoggerFactory.getLogger(ClusterSessionRepository.class);
 
 	private final TableCalls table;
 
@@ -41,20 +35,20 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 
 	private final Duration timeout;
 
-	private final DataSize maxSize;
+	private final Capacity capacity;
 
-	/** Keeps the warning from being repeated for each request. */
-	private final AtomicBoolean full = new AtomicBoolean();
+	private final SessionEvents events;
 
-	ClusterSessionRepository(Replicated<SessionTable> table, AttributeCodec codec, SessionIdGenerator ids,
-			Set<String> beans, Duration timeout, DataSize maxSize) {
-		this.table = new TableCalls(table);
-		this.accesses = new Accesses(this.table);
+	ClusterSessionRepository(TableCalls table, AttributeCodec codec, SessionIdGenerator ids, Set<String> beans,
+			Duration timeout, Capacity capacity, SessionEvents events) {
+		this.table = table;
+		this.accesses = new Accesses(table);
 		this.codec = codec;
 		this.ids = ids;
 		this.beans = beans;
 		this.timeout = timeout;
-		this.maxSize = maxSize;
+		this.capacity = capacity;
+		this.events = events;
 	}
 
 	TableCalls calls() {
@@ -67,12 +61,24 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		session.setSessionIdGenerator(this.ids);
 		ClusterSession created = new ClusterSession(session, null, Map.of(), this.codec, this.beans, this.accesses);
 		created.setMaxInactiveInterval(this.timeout);
+		RequestFilter.found().put(created.getId(), Optional.of(created));
+		this.events.created(created);
 		return created;
 	}
 
 	@Override
 	public @Nullable ClusterSession findById(String id) {
-		return RequestFilter.found().computeIfAbsent(id, this::read).orElse(null);
+		return RequestFilter.found().computeIfAbsent(id, (same) -> readAfterFile(id).or(() -> read(id))).orElse(null);
+	}
+
+	/** Once a static file has been sent, the session no longer decides on access. */
+	private Optional<ClusterSession> readAfterFile(String id) {
+		if (!RequestFilter.servedFile().get()) {
+			return Optional.empty();
+		}
+		return this.table.readLocal((sessions) -> Optional.ofNullable(sessions.get(id)))
+			.filter((stored) -> !hasExpired(stored))
+			.map((stored) -> open(id, stored));
 	}
 
 	/**
@@ -106,6 +112,15 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		return found;
 	}
 
+	/** Returns a session of each user who is logged in, by the name of the user. */
+	Map<String, Session> findOneOfEachUser() {
+		Map<String, Session> found = new TreeMap<>();
+		this.table.read(SessionTable::oneOfEachUser)
+			.forEach((user, stored) -> found.computeIfAbsent(user,
+					(same) -> hasExpired(stored) ? null : open(stored.ids().newest(), stored)));
+		return found;
+	}
+
 	/**
 	 * A request must recognize its own session, also if another one has changed the ID.
 	 * Otherwise a limit of sessions per user would end it at a double login.
@@ -119,24 +134,13 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 			.findFirst();
 	}
 
-	/**
-	 * Returns {@code null} if an attribute can't be read: that may be the one that
-	 * restricts the user.
-	 */
+	/** Returns {@code null} if an attribute can't be read. */
 	private @Nullable ClusterSession open(String id, StoredSession stored) {
-		MapSession session = new MapSession(id);
-		session.setSessionIdGenerator(this.ids);
-		session.setCreationTime(Instant.ofEpochMilli(stored.created()));
-		session.setLastAccessedTime(Instant.ofEpochMilli(stored.accessed()));
-		session.setMaxInactiveInterval(
-				(stored.timeout() < 0) ? Duration.ofSeconds(-1) : Duration.ofMillis(stored.timeout()));
-		for (Map.Entry<String, byte[]> attribute : stored.attributes().entrySet()) {
-			Object value = this.codec.decode(attribute.getKey(), attribute.getValue());
-			if (value == null) {
-				return null;
-			}
-			session.setAttribute(attribute.getKey(), value);
+		MapSession session = this.codec.decodeAll(id, stored);
+		if (session == null) {
+			return null;
 		}
+		session.setSessionIdGenerator(this.ids);
 		return new ClusterSession(session, id, stored.attributes(), this.codec, this.beans, this.accesses);
 	}
 
@@ -148,9 +152,15 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 				return;
 			}
 			String storedId = session.storedId();
-			Outcome outcome = this.table.submit(new Save(session.getId(), storedId, changes, this.maxSize.toBytes()));
+			if (storedId == null) {
+				this.events.beforeFirstSave(session.getId());
+			}
+			Outcome outcome = this.table.submit(new Save(session.getId(), storedId, changes, this.capacity.limit()));
 			if (outcome == Outcome.FULL) {
-				throw noRoom();
+				throw this.capacity.refuse();
+			}
+			if (!changes.principal().isEmpty()) {
+				this.capacity.check();
 			}
 			session.saved(changes);
 			if (storedId != null) {
@@ -161,30 +171,21 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		}
 	}
 
-	private SessionsUnavailableException noRoom() {
-		String message = "A session was refused, because those of logged-in users fill the limit of %s bytes."
-			.formatted(this.maxSize.toBytes()) + " Raise 'omnipaxos.session.max-size', or shorten the timeout";
-		if (!this.full.getAndSet(true)) {
-			logger.warn("{}", message);
-		}
-		return new SessionsUnavailableException(message, null);
-	}
-
 	/**
 	 * The request may have given the session an ID that the cluster does not know yet.
 	 */
 	@Override
 	public void deleteById(String id) {
 		Map<String, Optional<ClusterSession>> found = RequestFilter.found();
-		String storedId = found.values()
+		Optional<ClusterSession> known = found.values()
 			.stream()
 			.flatMap(Optional::stream)
 			.filter((session) -> session.getId().equals(id))
-			.findFirst()
-			.map(ClusterSession::storedId)
-			.orElse(id);
-		this.table.submit(new Delete(storedId));
+			.findFirst();
+		String storedId = known.map(ClusterSession::storedId).orElse(id);
+		boolean existed = this.table.submit(new Delete(storedId));
 		found.put(storedId, Optional.empty());
+		known.filter((session) -> !existed && session.storedId() == null).ifPresent(this.events::endedUnsaved);
 	}
 
 	@Override

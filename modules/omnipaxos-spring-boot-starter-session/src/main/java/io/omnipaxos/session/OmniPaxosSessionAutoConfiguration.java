@@ -5,8 +5,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -39,7 +42,6 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
-import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.context.WebApplicationContext;
 
@@ -55,24 +57,34 @@ public final class OmniPaxosSessionAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosSessionAutoConfiguration.class);
 
+	private static final String ENABLED = "omnipaxos.session.enabled";
+
 	@Bean
 	StateType<SessionTable> omniPaxosSessionsStateType() {
 		return SessionTable.type();
 	}
 
+	@Bean
+	@Lazy(false)
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	SetupCheck omniPaxosSessionSetupCheck(ApplicationContext context) {
+		return new SetupCheck(context);
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 	@ConditionalOnMissingBean(SessionRepository.class)
-	@ConditionalOnBooleanProperty(name = "omnipaxos.session.enabled", matchIfMissing = true)
+	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
 	@EnableConfigurationProperties({ Settings.class, SessionProperties.class })
-	@Import(SpringHttpSessionConfiguration.class)
+	@Import({ HttpSessionConfiguration.class, StaticFiles.class, SessionIntegrations.Security.class,
+			SessionIntegrations.Meters.class, SessionIntegrations.Health.class })
 	static class Sessions {
 
 		@Bean
 		@Lazy(false)
 		ClusterSessionRepository sessionRepository(Replicated<SessionTable> table, OmniPaxosNode node,
-				Settings settings, ObjectProvider<SessionIdGenerator> ids, ConfigurableApplicationContext context,
-				@Qualifier("springSessionConversionService") @Nullable ConversionService conversions) {
+				ObjectProvider<SessionIdGenerator> ids, ObjectProvider<ProgressWatch> watch,
+				ConfigurableApplicationContext context, AttributeCodec codec, Capacity capacity, SessionEvents events) {
 			// Also without peers: a node that uses discovery does not know them yet.
 			if (!node.transport().provesPeers()) {
 				throw new IllegalStateException("Sessions need authenticated peers, because a peer could forge logins"
@@ -80,13 +92,28 @@ public final class OmniPaxosSessionAutoConfiguration {
 			}
 			logger.info("All instances share the HTTP sessions. Of concurrent changes to one attribute, only one is"
 					+ " kept, and AsyncContext.complete() saves none. See docs/guides/sessions.md");
+			return new ClusterSessionRepository(new TableCalls(table, () -> cause(table, watch.getObject())), codec,
+					ids.getIfUnique(UuidSessionIdGenerator::getInstance), sessionScoped(context.getBeanFactory()),
+					ConfiguredTimeout.of(context), capacity, events);
+		}
+
+		private static String cause(Replicated<SessionTable> table, ProgressWatch watch) {
+			HealthReason reason = watch.health().reason(table.log());
+			return (reason != null) ? reason.text() : "Check the database, or the connections between the instances";
+		}
+
+		@Bean
+		AttributeCodec omniPaxosSessionCodec(Settings settings, ConfigurableListableBeanFactory beans,
+				@Qualifier("springSessionConversionService") @Nullable ConversionService conversions) {
 			AllowedClasses allowed = new AllowedClasses(settings.allowedPackages(),
-					AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context) : List.of());
-			AttributeCodec codec = (conversions != null) ? new AttributeCodec(conversions)
-					: AttributeCodec.javaSerialization(context.getClassLoader(), allowed);
-			return new ClusterSessionRepository(table, codec, ids.getIfUnique(UuidSessionIdGenerator::getInstance),
-					sessionScoped(context.getBeanFactory()), ConfiguredTimeout.of(context),
-					settings.maxSizeIn(Runtime.getRuntime().maxMemory()));
+					AutoConfigurationPackages.has(beans) ? AutoConfigurationPackages.get(beans) : List.of());
+			return (conversions != null) ? new AttributeCodec(conversions)
+					: AttributeCodec.javaSerialization(allowed, beans);
+		}
+
+		@Bean
+		Capacity omniPaxosSessionCapacity(Replicated<SessionTable> table, Settings settings) {
+			return new Capacity(table, settings.maxSizeIn(Runtime.getRuntime().maxMemory()).toBytes());
 		}
 
 		private static Set<String> sessionScoped(ConfigurableListableBeanFactory beans) {
@@ -96,9 +123,15 @@ public final class OmniPaxosSessionAutoConfiguration {
 		}
 
 		@Bean
+		SessionEvents omniPaxosSessionEventPublisher(Replicated<SessionTable> table, AttributeCodec codec,
+				ApplicationEventPublisher publisher) {
+			return new SessionEvents(table, codec, publisher, System.currentTimeMillis());
+		}
+
+		@Bean
 		@Lazy(false)
-		Subscription omniPaxosSessionEvents(Replicated<SessionTable> table, ApplicationEventPublisher publisher) {
-			return new SessionEvents(publisher, System.currentTimeMillis()).follow(table);
+		Subscription omniPaxosSessionEvents(SessionEvents events) {
+			return events.follow();
 		}
 
 		@Bean

@@ -38,6 +38,11 @@ final class RequestFilter extends OncePerRequestFilter {
 		return known().timedOut();
 	}
 
+	/** Returns whether the current request has been answered with a static file. */
+	static AtomicBoolean servedFile() {
+		return known().servedFile();
+	}
+
 	private static Known known() {
 		return Objects.requireNonNullElseGet(KNOWN.get(), Known::new);
 	}
@@ -47,7 +52,7 @@ final class RequestFilter extends OncePerRequestFilter {
 			throws ServletException, IOException {
 		KNOWN.set(knownTo(request));
 		try {
-			chain.doFilter(request, response);
+			chain.doFilter(request, new NoEmptyWrites(response));
 		}
 		catch (ServletException | RuntimeException ex) {
 			if (response.isCommitted() || !isUnavailable(ex)) {
@@ -96,10 +101,11 @@ final class RequestFilter extends OncePerRequestFilter {
 		return false;
 	}
 
-	private record Known(Map<String, Optional<ClusterSession>> sessions, AtomicBoolean timedOut) {
+	private record Known(Map<String, Optional<ClusterSession>> sessions, AtomicBoolean timedOut,
+			AtomicBoolean servedFile) {
 
 		Known() {
-			this(new HashMap<>(), new AtomicBoolean());
+			this(new HashMap<>(), new AtomicBoolean(), new AtomicBoolean());
 		}
 
 	}

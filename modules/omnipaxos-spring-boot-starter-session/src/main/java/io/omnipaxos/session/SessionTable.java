@@ -1,6 +1,7 @@
 package io.omnipaxos.session;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +17,7 @@ import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.internal.FewEvents;
+import io.omnipaxos.session.RecentSessions.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,8 @@ final class SessionTable implements FewEvents {
 	private long sizeOfAnonymous;
 
 	private long nextSweep = StoredSession.NEVER;
+
+	private final transient RecentSessions recent = new RecentSessions(Runtime.getRuntime().maxMemory() / 32);
 
 	static StateType<SessionTable> type() {
 		return StateType.of(SessionTable.class, Save.class, Touch.class, Delete.class, Sweep.class)
@@ -77,6 +82,22 @@ final class SessionTable implements FewEvents {
 			.stream()
 			.filter((session) -> session.principal().equals(principal))
 			.collect(Collectors.toMap((session) -> session.ids().newest(), (session) -> session));
+	}
+
+	/** Returns the session of each user that lasts longest, by the name of the user. */
+	Map<String, StoredSession> oneOfEachUser() {
+		return this.ofUsers.values()
+			.stream()
+			.collect(Collectors.toMap(StoredSession::principal, (session) -> session,
+					BinaryOperator.maxBy(Comparator.comparingLong(StoredSession::end))));
+	}
+
+	RecentSessions recent() {
+		return this.recent;
+	}
+
+	Usage usage() {
+		return new Usage(this.ofUsers.size(), this.sizeOfUsers, this.anonymous.size(), this.sizeOfAnonymous);
 	}
 
 	long size() {
@@ -121,7 +142,11 @@ final class SessionTable implements FewEvents {
 	 */
 	private int end(String key, boolean expired, Applied at) {
 		StoredSession session = remove(key);
-		List<String> ids = (session != null) ? session.ids().all() : List.of();
+		if (session == null) {
+			return 0;
+		}
+		this.recent.add(Kind.ENDED, session, at);
+		List<String> ids = session.ids().all();
 		ids.forEach((id) -> at.publish(new Ended(id, expired, at.time().toEpochMilli())));
 		return ids.size();
 	}
@@ -155,6 +180,10 @@ final class SessionTable implements FewEvents {
 	record Ended(String id, boolean expired, long time) {
 	}
 
+	/** The numbers of sessions with and without a login, and their sizes in bytes. */
+	record Usage(long users, long sizeOfUsers, long anonymous, long sizeOfAnonymous) {
+	}
+
 	enum Outcome {
 
 		SAVED, ENDED, FULL
@@ -186,6 +215,9 @@ final class SessionTable implements FewEvents {
 				return Outcome.FULL;
 			}
 			table.put(key, next);
+			if (this.storedId == null) {
+				table.recent.add(Kind.STARTED, next, at);
+			}
 			table.shrinkTo(this.limit, key, at);
 			table.sweepAt(next.end(), SWEEP_PAUSE, at);
 			return Outcome.SAVED;

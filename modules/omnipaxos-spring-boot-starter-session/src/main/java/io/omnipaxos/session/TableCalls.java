@@ -26,18 +26,19 @@ final class TableCalls {
 	/** Leaves the rest of three seconds for the response. */
 	private static final Duration PATIENCE = Duration.ofMillis(2500);
 
-	private static final String NO_ANSWER = "Sessions are not available, because the cluster does not answer."
-			+ " Check whether a majority of the nodes run, and reach each other";
-
 	private final Replicated<SessionTable> table;
+
+	/** Says why the log does not answer. */
+	private final Supplier<String> cause;
 
 	/** Is pending while the cluster does not answer. */
 	private volatile CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
 
 	private volatile Duration patience = PATIENCE;
 
-	TableCalls(Replicated<SessionTable> table) {
+	TableCalls(Replicated<SessionTable> table, Supplier<String> cause) {
 		this.table = table;
+		this.cause = cause;
 	}
 
 	/** Sets how long later calls wait. Tests must not depend on a machine's speed. */
@@ -49,6 +50,11 @@ final class TableCalls {
 		return call(() -> this.table.read(query));
 	}
 
+	/** Needs no other node, and so may miss the latest changes. */
+	<R extends @Nullable Object> R readLocal(Function<SessionTable, R> query) {
+		return await(this.table.readLocal(query));
+	}
+
 	<R> R submit(Command<SessionTable, R> command) {
 		return call(() -> this.table.submit(command));
 	}
@@ -56,15 +62,19 @@ final class TableCalls {
 	private <R extends @Nullable Object> R call(Supplier<CompletableFuture<R>> call) {
 		// The probe only reads, which may work while writes do not.
 		if (!this.probe.isDone() || RequestFilter.timedOut().get()) {
-			throw new SessionsUnavailableException(NO_ANSWER, null);
+			throw new SessionsUnavailableException(noAnswer(), null);
 		}
+		return await(call.get());
+	}
+
+	private <R extends @Nullable Object> R await(CompletableFuture<R> answer) {
 		try {
-			return call.get().get(this.patience.toMillis(), TimeUnit.MILLISECONDS);
+			return answer.get(this.patience.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (TimeoutException ex) {
 			RequestFilter.timedOut().set(true);
 			startProbe();
-			throw new SessionsUnavailableException(NO_ANSWER, ex);
+			throw new SessionsUnavailableException(noAnswer(), ex);
 		}
 		catch (ExecutionException ex) {
 			// With this cause, handlers of Spring MVC would take it, and ask for the
@@ -77,9 +87,13 @@ final class TableCalls {
 		}
 	}
 
+	private String noAnswer() {
+		return "Sessions are not available, because their log does not answer. " + this.cause.get();
+	}
+
 	private synchronized void startProbe() {
 		if (this.probe.isDone()) {
-			logger.warn(NO_ANSWER);
+			logger.warn("{}", noAnswer());
 			this.probe = this.table.read((any) -> true);
 		}
 	}

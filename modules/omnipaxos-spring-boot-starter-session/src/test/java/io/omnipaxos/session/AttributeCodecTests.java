@@ -32,10 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.SingletonTargetSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.serializer.support.SerializingConverter;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.client.registration.ClientRegistrations;
 import org.springframework.validation.BeanPropertyBindingResult;
 import org.springframework.web.servlet.FlashMap;
 
@@ -77,6 +81,33 @@ class AttributeCodecTests {
 				TimeZone.getTimeZone("Europe/Paris"), BigDecimal.TEN, URI.create("/cart"), Locale.UK, flash,
 				new ConcurrentSkipListMap<>(Map.of("key", List.of(UUID.randomUUID()))), Outcome.SAVED,
 				new IllegalStateException(new ServletException(new NamingException())));
+	}
+
+	/** Keycloak's metadata has a nested object, which is stored with each token. */
+	@Test
+	void registrationOfAnOAuth2ClientNeedsNoSetting() {
+		Map<String, Object> metadata = Map.of("issuer", "https://idp.example", "authorization_endpoint",
+				"https://idp.example/auth", "token_endpoint", "https://idp.example/token", "jwks_uri",
+				"https://idp.example/keys", "subject_types_supported", List.of("public"), "mtls_endpoint_aliases",
+				Map.of("token_endpoint", "https://idp.example/mtls"));
+		ClientRegistration client = ClientRegistrations.fromOidcConfiguration(metadata).clientId("shop").build();
+		ClientRegistration copy = (ClientRegistration) this.codec.decode("any", this.codec.encode("any", client));
+		assertThat(copy.getProviderDetails().getConfigurationMetadata()).containsKey("mtls_endpoint_aliases");
+	}
+
+	@Test
+	void proxyOfASingletonIsStoredByItsNameAndOtherProxiesAreRefused() {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		Object service = new ProxyFactory(new Gadget()).getProxy();
+		beans.registerSingleton("service", service);
+		AttributeCodec withBeans = AttributeCodec.javaSerialization(new AllowedClasses(List.of(), List.of()), beans);
+		byte[] bytes = withBeans.encode("any", List.of(service, service));
+		assertThat((List<?>) withBeans.decode("any", bytes)).hasSize(2).allMatch((bean) -> bean == service);
+		assertThat(this.codec.decode("any", bytes)).as("in a release without the bean").isNull();
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> withBeans.encode("any", new ProxyFactory(new Gadget()).getProxy()))
+			.withMessageContaining("transient")
+			.withMessageNotContaining("allowed-packages");
 	}
 
 	@Test
@@ -140,8 +171,8 @@ class AttributeCodecTests {
 	}
 
 	private static AttributeCodec codec(String application, String... allowed) {
-		return AttributeCodec.javaSerialization(AttributeCodecTests.class.getClassLoader(),
-				new AllowedClasses(List.of(allowed), List.of(application)));
+		return AttributeCodec.javaSerialization(new AllowedClasses(List.of(allowed), List.of(application)),
+				new DefaultListableBeanFactory());
 	}
 
 	record Cart(String item) implements Serializable {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.session.MapSession;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Which attributes the copies of one session save. */
 class ClusterSessionTests {
 
-	private final AttributeCodec codec = AttributeCodec.javaSerialization(getClass().getClassLoader(),
-			new AllowedClasses(List.of(), List.of("io.omnipaxos")));
+	private final AttributeCodec codec = AttributeCodec
+		.javaSerialization(new AllowedClasses(List.of(), List.of("io.omnipaxos")), new DefaultListableBeanFactory());
 
 	private StoredSession stored = new StoredSession(SessionIds.of("id"), 0, 0, 60_000, "", Map.of());
 

@@ -8,25 +8,39 @@ import java.util.concurrent.CompletableFuture;
 
 import javax.xml.namespace.QName;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.TransportDecorator;
 import io.omnipaxos.session.OmniPaxosSessionAutoConfiguration.Settings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.security.core.session.SessionRegistry;
+import org.springframework.security.core.session.SessionRegistryImpl;
+import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.SessionRepository;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 @Tag("full")
+@ExtendWith(OutputCaptureExtension.class)
 class OmniPaxosSessionAutoConfigurationTests {
 
 	private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
@@ -93,10 +107,59 @@ class OmniPaxosSessionAutoConfigurationTests {
 	}
 
 	@Test
-	void ownRepositoryWins() {
+	void metersHealthAndLogWarnBeforeLoginsAreRefused(CapturedOutput output) {
+		this.runner.withPropertyValues("omnipaxos.session.max-size=100KB").run((context) -> {
+			ClusterSessionRepository sessions = Site.patientSessions(context);
+			MeterRegistry meters = new SimpleMeterRegistry();
+			context.getBean(SessionMetrics.class).bindTo(meters);
+			HealthIndicator health = context.getBean(SessionsHealthIndicator.class);
+			logIn(sessions, 70_000);
+			await()
+				.untilAsserted(() -> assertThat(health.health().getDetails()).containsOnlyKeys("limit", "sizeOfUsers"));
+			logIn(sessions, 15_000);
+			await().untilAsserted(() -> {
+				assertThat(health.health().getStatus()).isEqualTo(Status.UP);
+				assertThat(health.health().getDetails()).containsEntry("code", "sessions-nearly-full");
+				assertThat(meters.get("omnipaxos.session.active").tag("kind", "user").gauge().value()).isEqualTo(2);
+				assertThat(meters.get("omnipaxos.session.size").tag("kind", "user").gauge().value()).isBetween(85_000.0,
+						90_000.0);
+				assertThat(output).containsOnlyOnce("At 100%, logins are refused");
+			});
+			assertThatIllegalStateException().isThrownBy(() -> logIn(sessions, 20_000));
+			assertThat(meters.get("omnipaxos.session.refused").functionCounter().count()).isEqualTo(1);
+			assertThat(meters.get("omnipaxos.session.limit").gauge().value()).isEqualTo(102_400);
+		});
+	}
+
+	private static void logIn(ClusterSessionRepository sessions, int bytes) {
+		ClusterSession session = sessions.createSession();
+		session.setAttribute(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, "ann");
+		session.setAttribute("tokens", new byte[bytes]);
+		sessions.save(session);
+	}
+
+	@Test
+	void reactiveApplicationGetsAWarning(CapturedOutput output) {
+		new ReactiveWebApplicationContextRunner().withBean(SetupCheck.class)
+			.run((context) -> assertThat(output).contains("does nothing in a WebFlux application"));
+	}
+
+	@Test
+	void registryOfOneInstanceGetsAWarning(CapturedOutput output) {
+		this.runner.run((context) -> assertThat(output).doesNotContain("maximumSessions"));
+		this.runner.withBean(SessionRegistry.class, SessionRegistryImpl::new).run((context) -> {
+			assertThat(context).hasSingleBean(SessionRegistry.class);
+			assertThat(output).contains("maximumSessions holds per instance");
+		});
+	}
+
+	@Test
+	void ownRepositoryWinsWithAWarning(CapturedOutput output) {
 		this.runner.withBean(SessionRepository.class, () -> new MapSessionRepository(new HashMap<>()))
 			.run((context) -> assertThat(context).hasSingleBean(SessionRepository.class)
 				.doesNotHaveBean(ClusterSessionRepository.class));
+		assertThat(output)
+			.contains("The session starter does nothing, because the application has the SessionRepository");
 	}
 
 	@Test

@@ -131,7 +131,9 @@ class SessionTableTests {
 		new Delete("old").applyTo(this.table, logout);
 		assertThat(logout.published()).map((event) -> ((Ended) event).id()).containsExactly("old", "first", "second");
 		assertThat(save("third", "old", "ann")).isEqualTo(Outcome.ENDED);
-		assertThat(this.table).usingRecursiveComparison().ignoringFields("nextSweep").isEqualTo(new SessionTable());
+		assertThat(this.table).usingRecursiveComparison()
+			.ignoringFields("nextSweep", "recent")
+			.isEqualTo(new SessionTable());
 	}
 
 	@Test

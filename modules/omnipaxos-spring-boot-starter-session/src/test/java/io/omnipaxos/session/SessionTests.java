@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.events.SessionDeletedEvent;
 import org.springframework.session.events.SessionDestroyedEvent;
@@ -172,9 +173,11 @@ class SessionTests {
 		String old = create("any", 1);
 		at(1).deleteById(old);
 		List<String> ended = new CopyOnWriteArrayList<>();
-		SessionEvents events = new SessionEvents((event) -> ended.add(((SessionDestroyedEvent) event).getSessionId()),
-				Long.MAX_VALUE);
-		try (Subscription subscription = events.follow(this.cluster.replicated(2, SessionTable.class))) {
+		try (SessionEvents events = eventsWithClockAhead((event) -> {
+			if (event instanceof SessionDestroyedEvent destroyed) {
+				ended.add(destroyed.getSessionId());
+			}
+		}); Subscription subscription = events.follow()) {
 			await().until(() -> {
 				at(1).deleteById(create("any", 1));
 				return !ended.isEmpty();
@@ -187,8 +190,8 @@ class SessionTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void eventsThatAreMissedBeforeTheFirstOneAreLogged(CapturedOutput output) {
-		SessionEvents events = new SessionEvents(new ArrayList<>()::add, Long.MAX_VALUE);
-		try (Subscription subscription = events.follow(this.cluster.replicated(2, SessionTable.class))) {
+		try (SessionEvents events = eventsWithClockAhead(new ArrayList<>()::add);
+				Subscription subscription = events.follow()) {
 			await().untilAsserted(() -> {
 				events.onMissed(subscription.position() + 1_000_000);
 				assertThat(output).contains("has missed the ends of some sessions");
@@ -218,7 +221,7 @@ class SessionTests {
 	void accessesThatExceedOneEntryAreAllWritten() {
 		ClusterSession session = at(2).findById(create("any", 1));
 		long later = session.getLastAccessedTime().toEpochMilli() + 1000;
-		try (Accesses accesses = new Accesses(new TableCalls(this.cluster.replicated(2, SessionTable.class)))) {
+		try (Accesses accesses = new Accesses(at(2).calls())) {
 			for (int i = 0; i < 200; i++) {
 				accesses.add("long ID ".repeat(100) + i, later, StoredSession.NEVER);
 			}
@@ -283,6 +286,11 @@ class SessionTests {
 	void sessionBeyondTheLimitIsRefused() {
 		assertThatIllegalStateException().isThrownBy(() -> create("large", new byte[70_000]))
 			.withMessageContaining("omnipaxos.session.max-size");
+	}
+
+	private SessionEvents eventsWithClockAhead(ApplicationEventPublisher publisher) {
+		return new SessionEvents(this.cluster.replicated(2, SessionTable.class),
+				this.cluster.bean(2, AttributeCodec.class), publisher, Long.MAX_VALUE);
 	}
 
 	private void endRequest(long node) throws InterruptedException {

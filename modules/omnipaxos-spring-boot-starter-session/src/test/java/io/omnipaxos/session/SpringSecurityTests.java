@@ -32,6 +32,8 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.session.SessionInformation;
+import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.web.SecurityFilterChain;
@@ -39,7 +41,6 @@ import org.springframework.security.web.WebAttributes;
 import org.springframework.security.web.authentication.logout.SecurityContextLogoutHandler;
 import org.springframework.security.web.csrf.CsrfToken;
 import org.springframework.session.events.SessionDestroyedEvent;
-import org.springframework.session.security.SpringSessionBackedSessionRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -60,6 +61,8 @@ class SpringSecurityTests {
 
 	private final Logins logins;
 
+	private final SessionRegistry registry;
+
 	private final String port;
 
 	private final Browser browser = new Browser();
@@ -68,6 +71,7 @@ class SpringSecurityTests {
 		this.sessions = Site.patientSessions(cluster.context(1));
 		this.site = cluster.bean(1, Site.class);
 		this.logins = cluster.bean(1, Logins.class);
+		this.registry = cluster.bean(1, SessionRegistry.class);
 		this.port = cluster.context(1).getEnvironment().getProperty("local.server.port");
 	}
 
@@ -104,6 +108,17 @@ class SpringSecurityTests {
 		second.run();
 		assertThat(this.browser.get("/user")).isEqualTo("bea");
 		assertThat(other.get("/user")).contains("expired");
+	}
+
+	@Test
+	void registryListsTheUsersAndEndsTheirSessions() {
+		this.browser.logIn("gus");
+		Object gus = new Customer("gus");
+		assertThat(this.registry).isInstanceOf(ClusterSessionRegistry.class);
+		assertThat(this.registry.getAllPrincipals()).containsOnlyOnce(gus);
+		this.registry.getAllSessions(gus, false).forEach(SessionInformation::expireNow);
+		assertThat(this.browser.get("/user")).contains("expired");
+		assertThat(this.registry.getAllPrincipals()).doesNotContain(gus);
 	}
 
 	@Test
@@ -204,10 +219,9 @@ class SpringSecurityTests {
 		}
 
 		@Bean
-		SecurityFilterChain formLogin(HttpSecurity http, ClusterSessionRepository sessions) {
+		SecurityFilterChain formLogin(HttpSecurity http) {
 			return http.formLogin(Customizer.withDefaults())
-				.sessionManagement((management) -> management.sessionConcurrency((limit) -> limit.maximumSessions(1)
-					.sessionRegistry(new SpringSessionBackedSessionRegistry<>(sessions))))
+				.sessionManagement((management) -> management.maximumSessions(1))
 				.build();
 		}
 

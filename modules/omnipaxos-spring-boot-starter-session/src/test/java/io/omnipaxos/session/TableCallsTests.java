@@ -23,7 +23,7 @@ class TableCallsTests {
 	@SuppressWarnings("unchecked")
 	private final Replicated<SessionTable> table = mock(Replicated.class);
 
-	private final TableCalls calls = new TableCalls(this.table);
+	private final TableCalls calls = new TableCalls(this.table, () -> "The disk is full");
 
 	/** As with a full disk. Spring Session saves twice in a request. */
 	@Test

@@ -24,11 +24,14 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -73,6 +76,20 @@ class RolloutTests {
 			ReportedHealth.awaitUp(context, PATIENCE);
 			assertThat(node.log(NewVersion.added()).append("first")).succeedsWithin(PATIENCE);
 		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aStarterThatIsUsedBeforeTheOthersHaveItsLogGetsAWarning(CapturedOutput output) {
+		LongStream.of(2, 3).forEach((pid) -> start(pid, NewVersion.old()));
+		this.contextRunner
+			.withBean("sessions", EntryType.class, () -> EntryType.of(String.class).named("omnipaxos.sessions"))
+			.withBean("caches", EntryType.class, () -> EntryType.of(String.class).named("omnipaxos.caches"))
+			.withPropertyValues("omnipaxos.cache.enabled=false")
+			.run((context) -> await().atMost(PATIENCE)
+				.untilAsserted(() -> assertThat(output)
+					.contains("new log omnipaxos.sessions", "omnipaxos.session.enabled=false")
+					.doesNotContain("new log omnipaxos.caches")));
 	}
 
 	/** If its members have changed, an added log begins once all have it. */
