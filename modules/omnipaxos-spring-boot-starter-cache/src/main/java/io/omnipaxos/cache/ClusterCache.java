@@ -3,25 +3,26 @@ package io.omnipaxos.cache;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import com.github.benmanes.caffeine.cache.Cache;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
- * A Caffeine cache whose values have stamps. {@link #put} serves both a miss and an
+ * A cache whose evictions hold on all instances. {@link #put} serves both a miss and an
  * update, so each annotated call gets a {@linkplain #view view} that knows which it is,
  * and when the call began.
  */
-final class ClusterCache extends CaffeineCache {
+final class ClusterCache extends AbstractValueAdaptingCache {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterCache.class);
 
@@ -29,54 +30,67 @@ final class ClusterCache extends CaffeineCache {
 
 	private static final AtomicBoolean warned = new AtomicBoolean();
 
-	private final Evictions evictions;
+	private final String name;
+
+	private final StampedValues values;
 
 	private final Freshness freshness;
 
-	private final int cacheSlot;
+	private final Supplier<Evictions> evictions;
 
 	private final @Nullable Call call;
 
-	/** Calls that load share a view until the next eviction. */
-	private volatile @Nullable ClusterCache loading;
-
-	ClusterCache(String name, Cache<Object, Object> values, boolean allowNull, Evictions evictions) {
-		super(name, values, allowNull);
+	ClusterCache(String name, LocalCache local, boolean allowNull, Freshness freshness, Supplier<Evictions> evictions) {
+		super(allowNull);
+		this.name = name;
+		this.values = new StampedValues(name, local, freshness);
+		this.freshness = freshness;
 		this.evictions = evictions;
-		this.freshness = evictions.freshness();
-		this.cacheSlot = Slots.ofCache(name);
 		this.call = null;
 	}
 
 	private ClusterCache(ClusterCache cache, Call call) {
-		super(cache.getName(), cache.getNativeCache(), cache.isAllowNullValues());
-		this.evictions = cache.evictions;
+		super(cache.isAllowNullValues());
+		this.name = cache.name;
+		this.values = cache.values;
 		this.freshness = cache.freshness;
-		this.cacheSlot = cache.cacheSlot;
+		this.evictions = cache.evictions;
 		this.call = call;
 	}
 
 	/**
 	 * Returns this cache for a call that begins now.
 	 * @param loads whether it puts what it has loaded after a miss
+	 * @param result delays the result of the call, if evictions must not block its thread
 	 */
-	ClusterCache view(boolean loads) {
-		long stamp = this.freshness.stamp();
-		if (!loads) {
-			return new ClusterCache(this, new Call(stamp, false));
-		}
-		ClusterCache shared = this.loading;
-		if (shared == null || shared.call == null || shared.call.stamp() != stamp) {
-			shared = new ClusterCache(this, new Call(stamp, true));
-			this.loading = shared;
-		}
-		return shared;
+	ClusterCache view(boolean loads, @Nullable DelayedResult result) {
+		return new ClusterCache(this, new Call(this.freshness.stamp(), loads, result));
+	}
+
+	StampedValues values() {
+		return this.values;
+	}
+
+	@Override
+	public String getName() {
+		return this.name;
+	}
+
+	@Override
+	public Object getNativeCache() {
+		return new ClusterMap(this);
 	}
 
 	@Override
 	protected @Nullable Object lookup(Object key) {
-		return (getNativeCache().getIfPresent(key) instanceof Entry entry && entry.isLoaded() && mayServe(entry))
-				? entry.value().join() : null;
+		Object found = this.values.get(key);
+		if (found == null && this.call != null) {
+			this.call.began = Math.min(this.call.began, EarlierReads.stamp(this.freshness));
+		}
+		else if (found == null) {
+			Misses.add(this.values, key, EarlierReads.stamp(this.freshness));
+		}
+		return found;
 	}
 
 	@Override
@@ -88,19 +102,33 @@ final class ClusterCache extends CaffeineCache {
 	@Override
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
-		Object found = lookup(key);
 		try {
-			return (T) fromStoreValue((found != null) ? found : load(key, () -> call(loader)).join());
+			return (T) fromStoreValue(load(key, () -> toStoreValue(loader.call())));
+		}
+		catch (CompletionException ex) {
+			throw new ValueRetrievalException(key, loader, ex.getCause());
+		}
+	}
+
+	/**
+	 * Returns the stored form of a value, which is loaded after a miss.
+	 * @throws CompletionException with the exception of the loader
+	 */
+	@Nullable Object load(Object key, Callable<@Nullable Object> loader) {
+		Object found = this.values.get(key);
+		try {
+			return (found != null) ? found
+					: this.values.load(key, EarlierReads.stamp(this.freshness), () -> call(loader)).join();
 		}
 		catch (CompletionException ex) {
 			if (ex.getCause() instanceof Error error) {
 				throw error;
 			}
-			throw new ValueRetrievalException(key, loader, ex.getCause());
+			throw ex;
 		}
 	}
 
-	private static <T> CompletableFuture<T> call(Callable<T> loader) {
+	private static CompletableFuture<@Nullable Object> call(Callable<@Nullable Object> loader) {
 		try {
 			return CompletableFuture.completedFuture(loader.call());
 		}
@@ -113,45 +141,47 @@ final class ClusterCache extends CaffeineCache {
 	@Override
 	@SuppressWarnings("unchecked")
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		return (CompletableFuture<T>) load(key, loader).thenApply(this::fromStoreValue);
+		Object found = this.values.get(key);
+		CompletableFuture<@Nullable Object> stored = (found != null) ? CompletableFuture.completedFuture(found)
+				: this.values.load(key, EarlierReads.stamp(this.freshness),
+						() -> loader.get().thenApply(this::toStoreValue));
+		return (CompletableFuture<T>) stored.thenApply(this::fromStoreValue);
 	}
 
-	/** Callers share a load, unless an eviction has overtaken it. */
-	private <T> CompletableFuture<Object> load(Object key, Supplier<CompletableFuture<T>> loader) {
-		Entry own = new Entry(new CompletableFuture<>(), Slots.ofKey(getName(), key), this.freshness.stamp());
-		if (!isHidden(own.slot())) {
-			Object held = values().compute(key,
-					(same, old) -> (old instanceof Entry entry && mayServe(entry)) ? old : own);
-			if (held instanceof Entry entry && entry.value() != own.value()) {
-				return entry.value();
-			}
-		}
-		CompletableFuture.completedFuture(loader)
-			.thenCompose(Supplier::get)
-			.thenAccept((value) -> own.value().complete(toStoreValue(value)))
-			.exceptionally((failure) -> {
-				values().remove(key, own);
-				own.value().completeExceptionally(failure);
-				return null;
-			});
-		return own.value();
+	/** Is atomic within this instance. It replaces no value, so it evicts none. */
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return toValueWrapper(storeIfAbsent(key, toStoreValue(value)));
+	}
+
+	@Nullable Object storeIfAbsent(Object key, Object stored) {
+		return this.values.putIfAbsent(key, stored, Misses.remove(this.values, key).orElseGet(this.freshness::stamp));
 	}
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		int slot = Slots.ofKey(getName(), key);
-		CompletableFuture<Object> stored = CompletableFuture.completedFuture(toStoreValue(value));
-		Call current = this.call;
-		if (current == null && STACK.walk((frames) -> frames.anyMatch(ClusterCache::putsAResult))) {
+		Object stored = toStoreValue(value);
+		if (this.call != null && this.call.loads) {
+			this.values.put(key, stored, this.call.began);
+		}
+		else if (this.call != null) {
+			update(key, stored);
+		}
+		else if (isUnknownCall()) {
 			warnOfUnknownCall();
 			evict(key);
 		}
-		else if (current == null || !current.loads()) {
-			update(key, stored, slot, (current != null) ? current.stamp() : this.freshness.stamp());
+		else {
+			Misses.remove(this.values, key)
+				.ifPresentOrElse((began) -> this.values.put(key, stored, began), () -> update(key, stored));
 		}
-		else if (!isHidden(slot)) {
-			values().put(key, new Entry(stored, slot, current.stamp()));
-		}
+	}
+
+	/** The interceptor for JCache's {@code @CacheResult} only puts after its own miss. */
+	private static boolean isUnknownCall() {
+		return STACK.walk((frames) -> frames.dropWhile((frame) -> !putsAResult(frame)).skip(1).findFirst())
+			.filter((caller) -> !caller.getClassName().endsWith(".CacheResultInterceptor"))
+			.isPresent();
 	}
 
 	/**
@@ -164,31 +194,24 @@ final class ClusterCache extends CaffeineCache {
 				|| type.getEnclosingClass() == TransactionAwareCacheDecorator.class;
 	}
 
-	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
-	private void update(Object key, CompletableFuture<Object> value, int slot, long began) {
-		values().remove(key);
-		TransactionEvictions.evict(this.evictions, slot, (index) -> {
-			if (this.freshness.isOnlyEviction(slot, index, began) && this.freshness.isFresh(this.cacheSlot, began)) {
-				values().put(key, new Entry(value, slot, index + 1));
-			}
-		});
-	}
-
 	private void warnOfUnknownCall() {
 		if (!warned.getAndSet(true)) {
-			logger.warn("Cache {} keeps no results of a method if it is wrapped, or the annotation names a"
-					+ " 'cacheManager' or a 'cacheResolver'. Remove that wrapper or attribute", getName());
+			logger.warn("Cache {} is used through a wrapper, which hides whether a value was loaded or changed."
+					+ " So each put evicts instead. Remove the wrapper, or use 'sync = true'", this.name);
 		}
 	}
 
-	/** Is not atomic, because other instances do not see the value anyway. */
-	@Override
-	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		ValueWrapper found = get(key);
-		if (found == null) {
-			put(key, value);
-		}
-		return found;
+	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
+	void update(Object key, Object stored) {
+		long began = (this.call != null) ? this.call.began : this.freshness.stamp();
+		int slot = Slots.ofKey(this.name, key);
+		this.values.outdate(key);
+		evictEverywhere(slot, (index) -> {
+			if (this.freshness.isOnlyEviction(slot, index, began)
+					&& this.freshness.isFresh(Slots.ofCache(this.name), began)) {
+				this.values.put(key, stored, index + 1);
+			}
+		}, (errors, ex) -> errors.handleCachePutError(ex, this, key, fromStoreValue(stored)));
 	}
 
 	@Override
@@ -198,9 +221,9 @@ final class ClusterCache extends CaffeineCache {
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		boolean present = values().remove(key) != null;
-		TransactionEvictions.evict(this.evictions, Slots.ofKey(getName(), key), (index) -> {
-		});
+		boolean present = this.values.remove(key);
+		evictEverywhere(Slots.ofKey(this.name, key), (index) -> {
+		}, (errors, ex) -> errors.handleCacheEvictError(ex, this, key));
 		return present;
 	}
 
@@ -211,43 +234,43 @@ final class ClusterCache extends CaffeineCache {
 
 	@Override
 	public boolean invalidate() {
-		boolean present = super.invalidate();
-		TransactionEvictions.evict(this.evictions, this.cacheSlot, (index) -> {
-		});
+		boolean present = this.values.clear();
+		evictEverywhere(Slots.ofCache(this.name), (index) -> {
+		}, (errors, ex) -> errors.handleCacheClearError(ex, this));
 		return present;
 	}
 
-	/** Frees the memory of values that other instances have evicted. */
-	void removeEvicted() {
-		values().values().removeIf((value) -> value instanceof Entry entry && !isFresh(entry));
+	/**
+	 * Evicts a slot at once, or when the current transaction has completed.
+	 * @param update gets the index of the eviction, unless it is rolled back or overtaken
+	 * @param failed reports a failure that can't be thrown to Spring's interceptor
+	 */
+	private void evictEverywhere(int slot, Consumer<Long> update,
+			BiConsumer<CacheErrorHandler, RuntimeException> failed) {
+		Evictions cluster = this.evictions.get();
+		if (TransactionEvictions.isInTransaction()) {
+			TransactionEvictions.add(cluster, slot, update);
+		}
+		else if (this.call != null && this.call.result != null) {
+			this.call.result.waitFor(cluster.startOneOfSeveral(slot).thenAccept(update), failed);
+		}
+		else {
+			update.accept(cluster.evictOneOfSeveral(slot));
+		}
 	}
 
-	private boolean mayServe(Entry entry) {
-		return this.freshness.hasLease() && isFresh(entry) && !isHidden(entry.slot());
-	}
+	private static final class Call {
 
-	private boolean isFresh(Entry entry) {
-		return this.freshness.isFresh(entry.slot(), entry.stamp())
-				&& this.freshness.isFresh(this.cacheSlot, entry.stamp());
-	}
+		private final boolean loads;
 
-	private boolean isHidden(int slot) {
-		return TransactionEvictions.hasEvicted(this.evictions, slot)
-				|| TransactionEvictions.hasEvicted(this.evictions, this.cacheSlot);
-	}
+		private final @Nullable DelayedResult result;
 
-	private ConcurrentMap<Object, Object> values() {
-		return getNativeCache().asMap();
-	}
+		private volatile long began;
 
-	private record Call(long stamp, boolean loads) {
-	}
-
-	/** A value, or a load in progress. */
-	private record Entry(CompletableFuture<Object> value, int slot, long stamp) {
-
-		boolean isLoaded() {
-			return this.value.isDone() && !this.value.isCompletedExceptionally();
+		Call(long began, boolean loads, @Nullable DelayedResult result) {
+			this.began = began;
+			this.loads = loads;
+			this.result = result;
 		}
 
 	}

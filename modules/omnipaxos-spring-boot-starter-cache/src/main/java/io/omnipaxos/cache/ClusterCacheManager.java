@@ -3,8 +3,8 @@ package io.omnipaxos.cache;
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.LoadingCache;
-import com.github.benmanes.caffeine.cache.Policy;
 
+import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /**
@@ -13,42 +13,34 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
  */
 final class ClusterCacheManager extends CaffeineCacheManager {
 
-	private final Evictions evictions;
+	private final ClusterCaches caches;
 
-	ClusterCacheManager(Evictions evictions) {
-		this.evictions = evictions;
+	ClusterCacheManager(ClusterCaches caches) {
+		this.caches = caches;
 	}
 
 	@Override
-	protected ClusterCache adaptCaffeineCache(String name, Cache<Object, Object> cache) {
-		Policy<Object, Object> policy = cache.policy();
+	protected CaffeineCache adaptCaffeineCache(String name, Cache<Object, Object> cache) {
 		if (cache instanceof LoadingCache) {
-			throw unsupported("a CacheLoader");
+			throw new IllegalStateException("Caches whose evictions hold on all instances can't have a CacheLoader."
+					+ " Use @Cacheable(sync = true) instead, or set 'omnipaxos.cache.enabled=false' for local caches");
 		}
-		if (policy.expireVariably().isPresent() || policy.eviction().filter(Policy.Eviction::isWeighted).isPresent()) {
-			throw unsupported("an Expiry or a Weigher");
-		}
-		return new ClusterCache(name, cache, isAllowNullValues(), this.evictions);
+		return (CaffeineCache) this.caches.share(new CaffeineCache(name, cache, isAllowNullValues()));
 	}
 
 	/** The caches support futures either way. */
 	@Override
-	protected ClusterCache adaptCaffeineCache(String name, AsyncCache<Object, Object> cache) {
+	protected CaffeineCache adaptCaffeineCache(String name, AsyncCache<Object, Object> cache) {
 		return adaptCaffeineCache(name, cache.synchronous());
 	}
 
-	static IllegalStateException unsupported(String feature) {
-		return new IllegalStateException(("Caches whose evictions hold on all instances can't have %s. Remove that,"
-				+ " or set 'omnipaxos.cache.enabled=false' for caches that are local")
-			.formatted(feature));
+	/** Refuses unsupported settings now, instead of at the first call. */
+	void checkSettings() {
+		createCaffeineCache("");
 	}
 
-	void removeEvicted() {
-		for (String name : getCacheNames()) {
-			if (getCache(name) instanceof ClusterCache cache) {
-				cache.removeEvicted();
-			}
-		}
+	boolean createsUnlimitedCaches() {
+		return new LocalCaffeine(((CaffeineCache) createCaffeineCache("")).getNativeCache()).isUnlimited();
 	}
 
 }

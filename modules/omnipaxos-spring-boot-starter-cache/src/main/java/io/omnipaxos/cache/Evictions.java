@@ -2,9 +2,11 @@ package io.omnipaxos.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -48,9 +50,12 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	private static final String PENDING = "A cache eviction has not reached the other instances, and stays pending";
 
+	private static final String NO_ANSWER = "the cluster has not answered within %s ms. Check whether the database"
+			+ " is available, or a majority of the nodes run and reach each other";
+
 	private final Replicated<EvictionTable> table;
 
-	private final Freshness freshness = new Freshness();
+	private final Freshness freshness;
 
 	/** Slots whose eviction has failed, and is repeated. */
 	private final Set<Integer> pending = ConcurrentHashMap.newKeySet();
@@ -74,8 +79,11 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	private volatile Duration patience = ClusterCalls.PATIENCE;
 
-	Evictions(Replicated<EvictionTable> table) {
+	private volatile boolean needsLease = true;
+
+	Evictions(Replicated<EvictionTable> table, Freshness freshness) {
 		this.table = table;
+		this.freshness = freshness;
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-caches-");
 		threads.setDaemon(true);
 		this.timer = Executors.newSingleThreadScheduledExecutor(threads);
@@ -90,6 +98,11 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	/** Sets how long later evictions wait. Tests must not depend on a machine's speed. */
 	void setPatience(Duration patience) {
 		this.patience = patience;
+	}
+
+	/** Spares the cluster the renewals of an instance that has no cache to serve. */
+	void takeNoLease() {
+		this.needsLease = false;
 	}
 
 	/** Runs a task that throws no exceptions, until this is closed. */
@@ -116,21 +129,44 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		return evict(List.of(slot), List.of(Slots.ALL));
 	}
 
+	/** Same as above, without blocking. Completes on a thread that callbacks may use. */
+	CompletableFuture<Long> startOneOfSeveral(int slot) {
+		return start(List.of(slot), List.of(Slots.ALL)).whenCompleteAsync((index, failure) -> {
+		});
+	}
+
 	private long evict(List<Integer> slots, List<Integer> afterFailure) {
+		CompletableFuture<Long> eviction = start(slots, afterFailure);
+		PersistenceContexts.releaseConnections();
+		try {
+			return eviction.get();
+		}
+		catch (ExecutionException ex) {
+			Throwable failure = Objects.requireNonNull(ex.getCause());
+			throw new IllegalStateException(failure.getMessage(), failure.getCause());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException("Interrupted while the other instances confirm a cache eviction", ex);
+		}
+	}
+
+	private CompletableFuture<Long> start(List<Integer> slots, List<Integer> afterFailure) {
 		if (!this.nodeStarted.isDone() && isPartOfTheStart()) {
 			this.pending.addAll(slots);
-			return -1;
+			return CompletableFuture.completedFuture(-1L);
 		}
-		try {
-			ClusterCalls.await(this.nodeStarted.copy(), this.patience, PENDING);
-			long index = ClusterCalls.await(submit(slots), this.patience, PENDING);
-			awaitHolders(index);
-			return index;
-		}
-		catch (RuntimeException ex) {
-			this.pending.addAll(afterFailure);
-			throw ex;
-		}
+		long millis = this.patience.toMillis();
+		return this.nodeStarted.thenCompose((started) -> submit(slots))
+			.orTimeout(millis, TimeUnit.MILLISECONDS)
+			.thenCompose(this::confirmed)
+			.exceptionally((failure) -> {
+				this.pending.addAll(afterFailure);
+				Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+				throw new IllegalStateException(
+						PENDING + ": " + ((cause instanceof TimeoutException) ? NO_ANSWER.formatted(millis) : cause),
+						cause);
+			});
 	}
 
 	/** Returns the index of the last command. */
@@ -154,25 +190,25 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	 * within one lease. So an instance that does not confirm is not waited for any
 	 * longer.
 	 */
-	private void awaitHolders(long index) {
-		long end = System.nanoTime() + EvictionTable.LEASE.toNanos();
-		try {
-			long applied = index;
-			while (!this.table.readAfter(applied, (holders) -> holders.isKnownToAll(index))
-				.get(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-				applied++;
+	private CompletableFuture<Long> confirmed(long index) {
+		CompletableFuture<Long> confirmed = new CompletableFuture<>();
+		checkHolders(index, index, confirmed);
+		return confirmed.completeOnTimeout(index, EvictionTable.LEASE.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void checkHolders(long index, long applied, CompletableFuture<Long> confirmed) {
+		this.table.readAfter(applied, (holders) -> holders.isKnownToAll(index)).whenComplete((known, failure) -> {
+			if (failure != null) {
+				confirmed.completeExceptionally(failure);
 			}
-		}
-		catch (TimeoutException ex) {
-			logger.debug("An instance has not confirmed the eviction at index {} within its lease", index);
-		}
-		catch (ExecutionException ex) {
-			throw ClusterCalls.failure(ex, "A cache eviction is not confirmed by the other instances");
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IllegalStateException("Interrupted while the other instances confirm a cache eviction", ex);
-		}
+			else if (known) {
+				confirmed.complete(index);
+			}
+			else if (!confirmed.isDone()) {
+				checkHolders(index, applied + 1, confirmed);
+			}
+		});
 	}
 
 	private synchronized void renew() {
@@ -225,6 +261,9 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	@Override
 	public void start() {
 		this.nodeStarted.complete(true);
+		if (!this.needsLease) {
+			return;
+		}
 		this.holder = UUID.randomUUID().toString();
 		renew();
 		try {

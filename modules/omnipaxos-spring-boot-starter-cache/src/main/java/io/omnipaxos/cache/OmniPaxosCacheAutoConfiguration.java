@@ -1,51 +1,61 @@
 package io.omnipaxos.cache;
 
-import java.time.Duration;
-import java.util.Objects;
-
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
-import org.jspecify.annotations.Nullable;
+import jakarta.servlet.Filter;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
 import org.springframework.boot.cache.autoconfigure.CacheProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.SimpleCacheResolver;
-import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.util.StringUtils;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for a {@link CacheManager} on
- * Caffeine. Once an eviction has returned, no instance serves a value that it began to
- * load before.
+ * {@link EnableAutoConfiguration Auto-configuration} for caches that keep their values in
+ * each instance. Once an eviction has returned, no instance serves a value that it began
+ * to load before. That holds for the application's own {@link CacheManager} on Caffeine,
+ * maps or Ehcache. If it has none, there is one on Caffeine.
  *
  * @since 0.1.0
  */
-@AutoConfiguration(before = CacheAutoConfiguration.class)
+@AutoConfiguration(before = CacheAutoConfiguration.class,
+		afterName = "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration")
 public final class OmniPaxosCacheAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosCacheAutoConfiguration.class);
@@ -58,28 +68,29 @@ public final class OmniPaxosCacheAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnBooleanProperty(name = "omnipaxos.cache.enabled", matchIfMissing = true)
-	SmartInitializingSingleton omniPaxosLocalCacheWarning(ListableBeanFactory beans) {
-		return () -> beans.getBeansOfType(CacheManager.class).forEach((name, manager) -> {
-			if ((manager instanceof CaffeineCacheManager && !(manager instanceof ClusterCacheManager))
-					|| manager instanceof ConcurrentMapCacheManager || manager instanceof SimpleCacheManager) {
-				logger.warn("Evictions of the cache manager '{}' do not reach other instances. Remove that bean, and"
-						+ " 'spring.cache.type'. To configure caches, use 'spring.cache.caffeine.spec' or a"
-						+ " CacheManagerCustomizer<CaffeineCacheManager>", name);
+	SmartInitializingSingleton omniPaxosLocalCacheWarning(ObjectProvider<CacheAspectSupport> aspects) {
+		return () -> {
+			if (aspects.stream().findAny().isEmpty()) {
+				logger.warn("The cache starter does nothing, because caching is not enabled. Add @EnableCaching to a"
+						+ " configuration class");
 			}
-		});
+		};
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBean(CacheAspectSupport.class)
-	@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
 	@ConditionalOnBooleanProperty(name = "omnipaxos.cache.enabled", matchIfMissing = true)
-	@ConditionalOnProperty(name = "spring.cache.type", havingValue = "caffeine", matchIfMissing = true)
 	@EnableConfigurationProperties(CacheProperties.class)
 	static class Caches {
 
 		@Bean
-		Evictions omniPaxosEvictions(Replicated<EvictionTable> table) {
-			return new Evictions(table);
+		Freshness omniPaxosCacheFreshness() {
+			return new Freshness();
+		}
+
+		@Bean
+		Evictions omniPaxosEvictions(Replicated<EvictionTable> table, Freshness freshness) {
+			return new Evictions(table, freshness);
 		}
 
 		/**
@@ -87,43 +98,90 @@ public final class OmniPaxosCacheAutoConfiguration {
 		 * bean that uses the caches, and so before the node.
 		 */
 		@Bean
-		CaffeineCacheManager cacheManager(ObjectProvider<Evictions> provider, CacheProperties properties,
+		ClusterCaches omniPaxosCaches(Freshness freshness, ObjectProvider<Evictions> evictions) {
+			return new ClusterCaches(freshness, evictions::getObject);
+		}
+
+		@Bean
+		static BeanPostProcessor omniPaxosCacheManagers(ObjectProvider<ClusterCaches> caches) {
+			return new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					return (bean instanceof CacheManager manager) ? caches.getObject().share(manager) : bean;
+				}
+
+			};
+		}
+
+		@Bean
+		@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
+		@ConditionalOnProperty(name = "spring.cache.type", havingValue = "caffeine", matchIfMissing = true)
+		@Conditional(NoLocalJCacheCondition.class)
+		CaffeineCacheManager cacheManager(ClusterCaches caches, CacheProperties properties,
 				ObjectProvider<Caffeine<Object, Object>> builder, ObjectProvider<CaffeineSpec> spec,
 				ObjectProvider<CacheLoader<Object, Object>> loader,
-				ObjectProvider<CacheManagerCustomizer<?>> customizers) {
-			Caffeine<Object, Object> caffeine = caffeine(properties.getCaffeine().getSpec(), spec, builder);
-			// Only its description shows this. Nothing else refers to a value with a
-			// stamp.
-			if (caffeine.toString().contains("valueStrength=weak")) {
-				throw ClusterCacheManager.unsupported("weak values");
-			}
-			Evictions evictions = provider.getObject();
-			ClusterCacheManager manager = new ClusterCacheManager(evictions);
-			manager.setCaffeine(caffeine);
+				ObjectProvider<CacheManagerCustomizer<?>> customizers, ApplicationContext context) {
+			ClusterCacheManager manager = new ClusterCacheManager(caches);
+			manager.setCaffeine(CaffeineSettings.of(properties, spec, builder, context));
 			loader.ifAvailable(manager::setCacheLoader);
-			// Refuses unsupported settings now, instead of at the first call.
-			manager.getCache("");
-			manager.removeCache("");
+			manager.checkSettings();
 			if (!properties.getCacheNames().isEmpty()) {
 				manager.setCacheNames(properties.getCacheNames());
 			}
-			evictions.every(Duration.ofMinutes(1), manager::removeEvicted);
 			return new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(manager);
 		}
 
-		/** Has the same precedence as in Spring Boot. */
-		private static Caffeine<Object, Object> caffeine(@Nullable String property, ObjectProvider<CaffeineSpec> spec,
-				ObjectProvider<Caffeine<Object, Object>> builder) {
-			CaffeineSpec chosen = StringUtils.hasText(property) ? CaffeineSpec.parse(property) : spec.getIfAvailable();
-			return (chosen != null) ? Caffeine.from(chosen) : builder.getIfAvailable(Caffeine::newBuilder);
-		}
-
-		/** Not a post-processor: the interceptor is created before those. */
 		@Bean
 		@Lazy(false)
-		InitializingBean omniPaxosCacheViews(ObjectProvider<CacheAspectSupport> aspects, CacheManager manager) {
-			return () -> aspects.forEach((aspect) -> aspect.setCacheResolver(new CallViews(
-					Objects.requireNonNullElseGet(aspect.getCacheResolver(), () -> new SimpleCacheResolver(manager)))));
+		CacheSetup omniPaxosCacheViews(ApplicationContext context, ClusterCaches caches) {
+			return new CacheSetup(context, caches, context.getEnvironment());
+		}
+
+		@Bean
+		TransactionExecutionListener omniPaxosCacheTransactionListener(Freshness freshness) {
+			return new EarlierReads(freshness);
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		@ConditionalOnBean(BeanFactoryCacheOperationSourceAdvisor.class)
+		static Advisor omniPaxosDelayedResultAdvisor(ObjectProvider<CacheAspectSupport> aspects) {
+			DefaultPointcutAdvisor advisor = DelayedResult.advisor(new AnnotationCacheOperationSource(false),
+					() -> aspects.stream().findFirst().orElseThrow().getErrorHandler());
+			// Only the advisor that exposes the invocation comes before it.
+			advisor.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
+			return advisor;
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		@ConditionalOnBean(BeanFactoryTransactionAttributeSourceAdvisor.class)
+		static Advisor omniPaxosTransactionalCallAdvisor(
+				@Qualifier("transactionAttributeSource") TransactionAttributeSource source) {
+			BeanFactoryTransactionAttributeSourceAdvisor advisor = new BeanFactoryTransactionAttributeSourceAdvisor();
+			advisor.setTransactionAttributeSource(source);
+			advisor.setAdvice((MethodInterceptor) TransactionalCall::invoke);
+			// The application's aspects run after the wait, as they may announce the
+			// change.
+			advisor.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+			return advisor;
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	@ConditionalOnBean(CacheAspectSupport.class)
+	@ConditionalOnBooleanProperty(name = "omnipaxos.cache.enabled", matchIfMissing = true)
+	static class Requests {
+
+		@Bean
+		FilterRegistrationBean<Filter> omniPaxosCacheFilter(Freshness freshness) {
+			FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(
+					new EarlierReads.RequestFilter(freshness));
+			filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+			return filter;
 		}
 
 	}

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.transaction.support.ResourceHolderSynchronization;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -27,6 +28,9 @@ final class TransactionEvictions implements TransactionSynchronization {
 	/** Spares hits the search for their transaction. */
 	private static final AtomicInteger OPEN = new AtomicInteger();
 
+	/** Packages whose synchronizations only release resources. */
+	private static final List<String> SILENT = List.of("org.springframework.jdbc.", "org.mybatis.spring.");
+
 	private final Evictions evictions;
 
 	private final Set<Integer> slots = new LinkedHashSet<>();
@@ -34,21 +38,23 @@ final class TransactionEvictions implements TransactionSynchronization {
 	/** For each slot, what stores its new value, given the index of the eviction. */
 	private final Map<Integer, Consumer<Long>> updates = new HashMap<>();
 
+	private boolean mayWaitLater;
+
 	private TransactionEvictions(Evictions evictions) {
 		this.evictions = evictions;
 	}
 
+	static boolean isInTransaction() {
+		return TransactionSynchronizationManager.isSynchronizationActive()
+				&& TransactionSynchronizationManager.isActualTransactionActive();
+	}
+
 	/**
-	 * Evicts a slot at once, or when the current transaction has completed.
+	 * Evicts a slot when the current transaction has completed.
 	 * @param update gets the index of the eviction, unless it is rolled back or overtaken
 	 */
-	static void evict(Evictions evictions, int slot, Consumer<Long> update) {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-			update.accept(evictions.evictOneOfSeveral(slot));
-			return;
-		}
-		TransactionEvictions current = current(evictions);
+	static void add(Evictions evictions, int slot, Consumer<Long> update) {
+		TransactionEvictions current = current(evictions.freshness());
 		if (current == null) {
 			current = new TransactionEvictions(evictions);
 			TransactionSynchronizationManager.registerSynchronization(current);
@@ -59,18 +65,18 @@ final class TransactionEvictions implements TransactionSynchronization {
 	}
 
 	/**
-	 * Returns whether the current transaction has evicted a slot. Then it must see its
-	 * own changes, and the other threads must not.
+	 * Returns whether the current transaction has evicted a key or its cache. Then it
+	 * must see its own changes, and the other threads must not.
 	 */
-	static boolean hasEvicted(Evictions evictions, int slot) {
-		TransactionEvictions current = (OPEN.get() > 0) ? current(evictions) : null;
-		return current != null && current.slots.contains(slot);
+	static boolean hasEvicted(Freshness freshness, int keySlot, int cacheSlot) {
+		TransactionEvictions current = (OPEN.get() > 0) ? current(freshness) : null;
+		return current != null && (current.slots.contains(keySlot) || current.slots.contains(cacheSlot));
 	}
 
-	private static @Nullable TransactionEvictions current(Evictions evictions) {
+	private static @Nullable TransactionEvictions current(Freshness freshness) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
 			for (TransactionSynchronization any : TransactionSynchronizationManager.getSynchronizations()) {
-				if (any instanceof TransactionEvictions found && found.evictions == evictions) {
+				if (any instanceof TransactionEvictions found && found.evictions.freshness() == freshness) {
 					return found;
 				}
 			}
@@ -90,8 +96,31 @@ final class TransactionEvictions implements TransactionSynchronization {
 	}
 
 	@Override
+	public void beforeCompletion() {
+		this.mayWaitLater = TransactionSynchronizationManager.getSynchronizations()
+			.stream()
+			.allMatch(TransactionEvictions::tellsNothing);
+	}
+
+	/** Any other may announce the change, and whatever reacts must not get old values. */
+	private static boolean tellsNothing(TransactionSynchronization other) {
+		return other instanceof ResourceHolderSynchronization || other instanceof TransactionEvictions
+				|| other instanceof EarlierReads.Start
+				|| SILENT.stream().anyMatch(other.getClass().getName()::startsWith);
+	}
+
+	@Override
 	public void afterCompletion(int status) {
 		OPEN.decrementAndGet();
+		if (this.mayWaitLater) {
+			TransactionalCall.afterRelease(() -> send(status));
+		}
+		else {
+			send(status);
+		}
+	}
+
+	private void send(int status) {
 		try {
 			long index = this.evictions.evict(List.copyOf(this.slots));
 			if (status == STATUS_COMMITTED) {

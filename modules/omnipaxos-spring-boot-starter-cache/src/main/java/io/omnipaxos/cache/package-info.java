@@ -5,7 +5,7 @@
  * the value was loaded. It counts while no later eviction of its <i>slot</i> is known,
  * and the instance has a lease. An eviction returns when every instance with a lease
  * knows it. Read {@link io.omnipaxos.cache.Freshness} first, then
- * {@link io.omnipaxos.cache.Evictions}.
+ * {@link io.omnipaxos.cache.Evictions} and {@link io.omnipaxos.cache.ClusterCache}.
  */
 @NullMarked
 package io.omnipaxos.cache;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import reactor.core.publisher.Mono;
 
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -212,10 +213,96 @@ class ClusterCacheTests {
 	}
 
 	@Test
-	void annotationThatNamesTheManagerCachesNothing() {
+	void annotationsThatNameTheManagerLoadAndPut() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			get(2, "of the second");
+			at(1).getFromNamedManager(this.key, () -> "loaded");
+			assertThat(List.of(cached(1, this.key), cached(2, this.key))).containsExactly("loaded", "of the second");
+			at(1).putToNamedManager(this.key, "put");
+			at(1).putToNamedManager(this.key, "skipped");
+			assertThat(List.of(cached(1, this.key), get(2, "new"))).containsExactly("put", "new");
+		});
+	}
+
+	@Test
+	void putAfterAMissIsALoadAndAnyOtherAnUpdate() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			get(2, "of the second");
+			assertThat(cache(1).get(this.key)).isNull();
+			cache(1).put(this.key, "loaded");
+			assertThat(List.of(cached(1, this.key), cached(2, this.key))).containsExactly("loaded", "of the second");
+		});
+		cache(1).put(this.key, "changed");
+		assertThat(get(2, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void putAfterAMissThatAnEvictionHasOvertakenIsNotServed() {
 		at(1).evict(this.key);
-		at(1).getFromNamedManager(this.key, () -> "old");
+		assertThat(cache(1).get(this.key)).isNull();
+		at(2).evict(this.key);
+		cache(1).put(this.key, "old");
 		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void putAfterAMissInATransactionThatMayWriteIsAnUpdate() {
+		at(1).evict(this.key);
+		get(2, "old");
+		this.transactions.executeWithoutResult((transaction) -> {
+			assertThat(cache(1).get(this.key)).isNull();
+			cache(1).put(this.key, "changed");
+		});
+		assertThat(get(2, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void oneOfConcurrentPutsIfAbsentIsTheFirst() {
+		withLease(() -> {
+			at(1).evict(this.key);
+			var puts = IntStream.range(0, 4)
+				.mapToObj(
+						(value) -> CompletableFuture.supplyAsync(() -> cache(1).putIfAbsent(this.key, value), THREADS))
+				.toList();
+			assertThat(puts).filteredOn((put) -> put.join() == null).hasSize(1);
+			assertThat(cache(1).get(this.key)).isNotNull();
+		});
+	}
+
+	@Test
+	void nativeCacheShowsTheValuesAndEvictsKeysThatOnlyOthersHave() {
+		withLease(() -> assertThat(cache(1).getNativeCache().asMap()).containsEntry(this.key, "old"));
+		at(2).get("only there", () -> "old");
+		cache(1).getNativeCache().asMap().keySet().removeIf((key) -> key.toString().startsWith("only"));
+		assertThat(at(2).<String>get("only there", () -> "new")).isEqualTo("new");
+	}
+
+	@Test
+	void resultWaitsForItsEvictionAndTheThreadThatCompletesItDoesNot() {
+		this.cluster.isolate(1);
+		CompletableFuture<String> change = new CompletableFuture<>();
+		List<CompletableFuture<String>> results = List.of(at(1).evictLater(this.key, change),
+				at(1).evictMono(this.key, Mono.fromFuture(change)).toFuture(),
+				at(1).evictMono(this.key, Mono.fromFuture(change).then(Mono.empty()))
+					.defaultIfEmpty("saved")
+					.toFuture(),
+				at(1).evictFlux(this.key, Mono.fromFuture(change).flux()).last().toFuture());
+		change.complete("saved");
+		assertThat(results).noneMatch(CompletableFuture::isDone);
+		this.cluster.heal();
+		assertThat(results).allSatisfy((result) -> assertThat(result).succeedsWithin(Shop.PATIENCE).isEqualTo("saved"));
+		assertThat(get(2, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void resultFailsWithItsEviction() {
+		whileWritesAreRefused(() -> assertThat(at(1).evictLater(this.key, CompletableFuture.completedFuture("saved")))
+			.failsWithin(Shop.PATIENCE)
+			.withThrowableThat()
+			.withMessageContaining("stays pending"));
+		this.cluster.running().forEach(this::awaitFreed);
 	}
 
 	@Test
@@ -260,9 +347,8 @@ class ClusterCacheTests {
 	/** Unlike a call that misses, this does not also happen when a lease ends. */
 	private void awaitFreed(long node) {
 		await().untilAsserted(() -> {
-			manager(node).removeEvicted();
-			assertThat(((CaffeineCache) manager(node).getCache("prices")).getNativeCache().asMap())
-				.doesNotContainKey(this.key);
+			this.cluster.bean(node, ClusterCaches.class).sweep();
+			assertThat(ClusterCaches.behind(cache(node)).values().keys()).doesNotContain(this.key);
 		});
 	}
 
@@ -292,6 +378,10 @@ class ClusterCacheTests {
 
 	private Prices at(long node) {
 		return this.cluster.bean(node, Prices.class);
+	}
+
+	private CaffeineCache cache(long node) {
+		return (CaffeineCache) manager(node).getCache("prices");
 	}
 
 	private ClusterCacheManager manager(long node) {

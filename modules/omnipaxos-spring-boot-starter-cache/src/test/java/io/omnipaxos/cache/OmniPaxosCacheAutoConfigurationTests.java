@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 
+import javax.cache.configuration.MutableConfiguration;
+
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import io.omnipaxos.cache.Shop.Prices;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -12,13 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.jcache.JCacheCacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,15 +60,51 @@ class OmniPaxosCacheAutoConfigurationTests {
 	}
 
 	@Test
-	void ownCacheManagerWinsAndIsNamed(CapturedOutput output) {
-		this.runner.withBean("mine", CacheManager.class, ConcurrentMapCacheManager::new)
-			.run((context) -> assertThat(context).hasSingleBean(CacheManager.class).doesNotHaveBean(Evictions.class));
-		assertThat(output).contains("Evictions of the cache manager 'mine' do not reach other instances");
+	void starterThatDoesNothingSaysSo(CapturedOutput output) {
+		this.runner.withBean("cacheManager", CacheManager.class, NoOpCacheManager::new)
+			.run((context) -> assertThat(context.getBean(Evictions.class).isRunning()).isFalse());
+		assertThat(output)
+			.contains("does nothing, because it can't share the evictions of the cache managers [cacheManager]");
+		new ApplicationContextRunner().withUserConfiguration(WithoutCaching.class)
+			.run((context) -> assertThat(output).contains("does nothing, because caching is not enabled"));
+	}
+
+	@Test
+	void cachesOfAnnotationsExistAtTheStartAndAreNamedIfUnlimited(CapturedOutput output) {
+		this.runner.withPropertyValues("spring.jpa.properties.hibernate.cache.use_second_level_cache=true")
+			.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames()).containsOnly("offers",
+					"prices"));
+		assertThat(output).contains("The caches [offers, prices] have no expiry", "Hibernate's second-level cache");
+	}
+
+	@Test
+	void expiryForRedisIsTakenOverAndOtherSettingsAreNamed(CapturedOutput output) {
+		this.runner.withPropertyValues("spring.cache.redis.time-to-live=7s", "spring.cache.ehcache.config=ehcache.xml")
+			.run((context) -> assertThat(prices(context).getNativeCache().policy().expireAfterWrite())
+				.hasValueSatisfying((expiry) -> assertThat(expiry.getExpiresAfter()).hasSeconds(7)));
+		assertThat(output).contains("no effect on Spring's caches: spring.cache.ehcache.config.")
+			.doesNotContain("no expiry");
+	}
+
+	@Test
+	void cachesThatAreConfiguredForJCacheStayThere() {
+		JCacheManagerCustomizer customizer = (manager) -> manager.createCache("prices", new MutableConfiguration<>());
+		this.runner.withBean(JCacheManagerCustomizer.class, () -> customizer).run((context) -> {
+			Prices prices = context.getBean(Prices.class);
+			await().until(() -> prices.get("book", UUID::randomUUID).equals(prices.get("book", UUID::randomUUID)));
+			JCacheCacheManager manager = context.getBean(JCacheCacheManager.class);
+			assertThat(manager.getCache("prices")).isInstanceOf(ClusterJCache.class);
+			assertThat(manager.getCacheManager().getCache("prices").containsKey("book")).isTrue();
+		});
+	}
+
+	private static CaffeineCache prices(ApplicationContext context) {
+		return (CaffeineCache) context.getBean(CacheManager.class).getCache("prices");
 	}
 
 	@Test
 	void disabledStarterKeepsItsLog() {
-		this.runner.withPropertyValues("omnipaxos.cache.enabled=false").run((context) -> {
+		this.runner.withPropertyValues("omnipaxos.cache.enabled=false", "spring.cache.type=caffeine").run((context) -> {
 			assertThat(context.getBean(CacheManager.class)).isExactlyInstanceOf(CaffeineCacheManager.class);
 			assertThat(context.getBean(OmniPaxosNode.class).logs())
 				.anyMatch((log) -> log.name().equals("omnipaxos.caches"));
@@ -70,11 +112,14 @@ class OmniPaxosCacheAutoConfigurationTests {
 	}
 
 	@Test
-	void settingsThatDoNotWorkWithStampsAreRefusedAtTheStart() {
-		this.runner.withPropertyValues("spring.cache.caffeine.spec=weakValues")
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("can't have weak values"));
+	void cacheLoaderIsRefusedAtTheStart() {
 		this.runner.withBean(CacheLoader.class, () -> (key) -> key)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("can't have a CacheLoader"));
+	}
+
+	@EnableAutoConfiguration
+	static class WithoutCaching {
+
 	}
 
 	/** Starts before the node, as the web server does, and depends on the caches. */
@@ -98,7 +143,7 @@ class OmniPaxosCacheAutoConfigurationTests {
 			this.prices.evict("does not block the thread that starts the node");
 			Thread request = new Thread(this.answer);
 			request.start();
-			await().until(() -> this.answer.isDone() || request.getState() == Thread.State.TIMED_WAITING);
+			await().until(() -> this.answer.isDone() || request.getState() == Thread.State.WAITING);
 			this.answeredBeforeTheStart = this.answer.isDone();
 		}
 

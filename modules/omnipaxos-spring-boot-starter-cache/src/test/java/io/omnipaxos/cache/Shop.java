@@ -1,19 +1,23 @@
 package io.omnipaxos.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.SimpleCacheResolver;
-import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -35,7 +39,7 @@ class Shop {
 
 	@Bean
 	CacheResolver wrappedCaches(CacheManager manager) {
-		return new SimpleCacheResolver(new TransactionAwareCacheManagerProxy(manager));
+		return (call) -> List.of(new UnknownWrapper(manager.getCache("prices")));
 	}
 
 	/** Returns transactions on a database that holds nothing. */
@@ -44,7 +48,35 @@ class Shop {
 				new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:shop;DB_CLOSE_DELAY=-1")));
 	}
 
+	static class UnknownWrapper extends TransactionAwareCacheDecorator {
+
+		UnknownWrapper(Cache cache) {
+			super(cache);
+		}
+
+	}
+
 	static class Prices {
+
+		@CachePut(cacheNames = "prices", key = "#p0", cacheManager = "cacheManager", unless = "#result == 'skipped'")
+		public String putToNamedManager(Object key, String value) {
+			return value;
+		}
+
+		@CacheEvict(cacheNames = "prices", key = "#p0")
+		public CompletableFuture<String> evictLater(Object key, CompletableFuture<String> change) {
+			return change;
+		}
+
+		@CacheEvict(cacheNames = "prices", key = "#p0")
+		public Mono<String> evictMono(Object key, Mono<String> change) {
+			return change;
+		}
+
+		@CacheEvict(cacheNames = "prices", key = "#p0")
+		public Flux<String> evictFlux(Object key, Flux<String> change) {
+			return change;
+		}
 
 		@Cacheable(cacheNames = "prices", key = "#p0")
 		public <T> T get(Object key, Supplier<T> database) {

@@ -1,0 +1,116 @@
+package io.omnipaxos.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.Advised;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Connects Spring's interceptor to the shared caches, and checks these at the start. */
+final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
+
+	private static final Logger logger = LoggerFactory.getLogger(CacheSetup.class);
+
+	private final ListableBeanFactory beans;
+
+	private final ClusterCaches caches;
+
+	private final Environment settings;
+
+	CacheSetup(ListableBeanFactory beans, ClusterCaches caches, Environment settings) {
+		this.beans = beans;
+		this.caches = caches;
+		this.settings = settings;
+	}
+
+	/** Not a post-processor: the interceptor is created before those. */
+	@Override
+	public void afterPropertiesSet() {
+		for (CacheAspectSupport aspect : this.beans.getBeanProvider(CacheAspectSupport.class)) {
+			CacheResolver standard = Objects.requireNonNullElseGet(aspect.getCacheResolver(),
+					() -> new SimpleCacheResolver(this.beans.getBean(CacheManager.class)));
+			if (standard instanceof AbstractCacheResolver resolver
+					&& resolver.getClass() == SimpleCacheResolver.class) {
+				// The manager of a CachingConfigurer need not be a bean.
+				resolver.setCacheManager(this.caches.share(resolver.getCacheManager()));
+			}
+			NamedResolvers named = new NamedResolvers(Objects.requireNonNull(aspect.getCacheOperationSource()),
+					this.beans);
+			aspect.setCacheOperationSource(named);
+			aspect.setCacheResolver(new CallViews(standard, named, this.caches));
+		}
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		Map<String, CacheManager> managers = this.beans.getBeansOfType(CacheManager.class);
+		Evictions evictions = this.beans.getBean(Evictions.class);
+		if (this.caches.managers().isEmpty()) {
+			logger.warn("The cache starter does nothing, because it can't share the evictions of the cache managers {}."
+					+ " Remove these beans and 'spring.cache.type', or the starter", managers.keySet());
+			evictions.takeNoLease();
+			return;
+		}
+		this.beans.getBeanProvider(CacheAspectSupport.class).forEach(this::createAnnotatedCaches);
+		evictions.every(Duration.ofMinutes(1), this.caches::sweep);
+		warnOfUnlimitedCaches();
+		warnOfSecondLevelCache();
+	}
+
+	/** An instance can only clear the caches that it knows, as the actuator does. */
+	private void createAnnotatedCaches(CacheAspectSupport aspect) {
+		if (!(aspect.getCacheResolver() instanceof CallViews views)) {
+			return;
+		}
+		for (String bean : this.beans.getBeanDefinitionNames()) {
+			Class<?> type = this.beans.getType(bean, false);
+			if (type != null && Advised.class.isAssignableFrom(type)) {
+				views.createCachesOf(ClassUtils.getUserClass(type));
+			}
+		}
+	}
+
+	private void warnOfUnlimitedCaches() {
+		List<String> names = this.caches.all()
+			.filter((cache) -> cache.values().isUnlimited())
+			.map(Cache::getName)
+			.sorted()
+			.toList();
+		boolean later = this.caches.managers()
+			.stream()
+			.anyMatch((manager) -> manager instanceof ClusterCacheManager own && own.getCacheNames().isEmpty()
+					&& own.createsUnlimitedCaches());
+		if (!names.isEmpty() || later) {
+			logger.warn(
+					"The caches{} have no expiry and no maximum size. They can fill the heap, and keep an old value"
+							+ " after a crash. Set both in your cache manager or, without one, as in"
+							+ " 'spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=10m'",
+					names.isEmpty() ? "" : " " + names);
+		}
+	}
+
+	private void warnOfSecondLevelCache() {
+		String prefix = "spring.jpa.properties.hibernate.cache.";
+		if (this.settings.getProperty(prefix + "use_second_level_cache", Boolean.class,
+				this.settings.containsProperty(prefix + "region.factory_class"))) {
+			logger.warn("Hibernate's second-level cache does not use Spring's caches. Unless its provider is a cluster,"
+					+ " other instances keep old entities. Set '{}use_second_level_cache=false'", prefix);
+		}
+	}
+
+}

@@ -1,0 +1,158 @@
+package io.omnipaxos.cache;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Policy;
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.caffeine.CaffeineCache;
+
+/**
+ * Is Spring's cache for Caffeine, so that metrics and casts work, with a native cache
+ * whose evictions hold on all instances.
+ */
+final class ClusterCaffeineCache extends CaffeineCache {
+
+	private final ClusterCache cluster;
+
+	ClusterCaffeineCache(ClusterCache cluster, Cache<Object, Object> local) {
+		super(cluster.getName(), new Native(new ClusterMap(cluster), local), cluster.isAllowNullValues());
+		this.cluster = cluster;
+	}
+
+	ClusterCache cluster() {
+		return this.cluster;
+	}
+
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		return this.cluster.retrieve(key);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		return this.cluster.retrieve(key, loader);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.cluster.putIfAbsent(key, value);
+	}
+
+	@Override
+	public boolean invalidate() {
+		return this.cluster.invalidate();
+	}
+
+	private static final class Native implements Cache<Object, Object> {
+
+		private final ClusterMap map;
+
+		private final Cache<Object, Object> local;
+
+		Native(ClusterMap map, Cache<Object, Object> local) {
+			this.map = map;
+			this.local = local;
+		}
+
+		@Override
+		public ConcurrentMap<Object, Object> asMap() {
+			return this.map;
+		}
+
+		@Override
+		public @Nullable Object getIfPresent(Object key) {
+			return this.map.get(key);
+		}
+
+		@Override
+		@SuppressWarnings("NullAway") // The function may return null, which Caffeine's
+										// signature can't say.
+		public Object get(Object key, Function<? super Object, ?> loader) {
+			return this.map.computeIfAbsent(key, loader);
+		}
+
+		@Override
+		public Map<Object, Object> getAllPresent(Iterable<?> keys) {
+			Map<Object, Object> found = new LinkedHashMap<>();
+			keys.forEach((key) -> found.computeIfAbsent(key, this::getIfPresent));
+			return Collections.unmodifiableMap(found);
+		}
+
+		@Override
+		public Map<Object, Object> getAll(Iterable<?> keys, Function<? super Set<?>, ? extends Map<?, ?>> loader) {
+			ClusterCache loading = this.map.cache().view(true, null);
+			Map<Object, Object> found = new LinkedHashMap<>();
+			Set<Object> missing = new LinkedHashSet<>();
+			for (Object key : keys) {
+				if (found.computeIfAbsent(key, loading::lookup) == null) {
+					missing.add(key);
+				}
+			}
+			if (!missing.isEmpty()) {
+				Map<?, ?> loaded = loader.apply(Collections.unmodifiableSet(missing));
+				loaded.forEach(loading::put);
+				missing.forEach((key) -> found.computeIfAbsent(key, loaded::get));
+			}
+			return Collections.unmodifiableMap(found);
+		}
+
+		@Override
+		public void put(Object key, Object value) {
+			this.map.cache().put(key, value);
+		}
+
+		@Override
+		public void putAll(Map<?, ?> values) {
+			values.forEach(this::put);
+		}
+
+		@Override
+		public void invalidate(Object key) {
+			this.map.cache().evict(key);
+		}
+
+		@Override
+		public void invalidateAll(Iterable<?> keys) {
+			keys.forEach(this::invalidate);
+		}
+
+		@Override
+		public void invalidateAll() {
+			this.map.clear();
+		}
+
+		@Override
+		public long estimatedSize() {
+			return this.local.estimatedSize();
+		}
+
+		@Override
+		public CacheStats stats() {
+			return this.local.stats();
+		}
+
+		@Override
+		public void cleanUp() {
+			this.map.cache().values().sweep();
+			this.local.cleanUp();
+		}
+
+		@Override
+		public Policy<Object, Object> policy() {
+			return this.local.policy();
+		}
+
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.omnipaxos.cache;
+
+import java.io.IOException;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * A load may return data that its thread has read earlier: from the snapshot of a
+ * transaction, or from JPA's persistence context, which {@code open-in-view} keeps for a
+ * whole request. Such a value gets the stamp of that earlier moment.
+ */
+record EarlierReads(Freshness freshness) implements TransactionExecutionListener {
+
+	private static final ThreadLocal<@Nullable Start> REQUEST = new ThreadLocal<>();
+
+	/** Returns the stamp for a value whose loading begins now, on this thread. */
+	static long stamp(Freshness freshness) {
+		long stamp = freshness.stamp();
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			for (TransactionSynchronization any : TransactionSynchronizationManager.getSynchronizations()) {
+				if (any instanceof Start start && start.freshness() == freshness) {
+					stamp = Math.min(stamp, start.stamp());
+				}
+			}
+		}
+		Start request = REQUEST.get();
+		return (request != null && request.freshness() == freshness && PersistenceContexts.holdEntities())
+				? Math.min(stamp, request.stamp()) : stamp;
+	}
+
+	@Override
+	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+		if (failure == null && TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager
+				.registerSynchronization(new Start(this.freshness, this.freshness.stamp()));
+		}
+	}
+
+	/** A put after this commit may hold what the transaction has changed. */
+	@Override
+	public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+		if (!transaction.isReadOnly()) {
+			Misses.clear();
+		}
+	}
+
+	/** As a synchronization, it is suspended and ends with its transaction. */
+	record Start(Freshness freshness, long stamp) implements TransactionSynchronization {
+	}
+
+	/** Marks the start and the end of each request. */
+	record RequestFilter(Freshness freshness) implements Filter {
+
+		@Override
+		public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+				throws IOException, ServletException {
+			REQUEST.set(new Start(this.freshness, this.freshness.stamp()));
+			try {
+				chain.doFilter(request, response);
+			}
+			finally {
+				REQUEST.remove();
+				Misses.clear();
+			}
+		}
+
+	}
+
+}

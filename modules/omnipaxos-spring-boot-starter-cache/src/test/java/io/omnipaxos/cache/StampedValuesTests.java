@@ -1,0 +1,67 @@
+package io.omnipaxos.cache;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import io.omnipaxos.cache.Freshness.Moment;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class StampedValuesTests {
+
+	private final Freshness freshness = new Freshness();
+
+	private final List<String> removed = new ArrayList<>();
+
+	private final Caffeine<Object, Object> builder = Caffeine.newBuilder()
+		.executor(Runnable::run)
+		.recordStats()
+		.removalListener((key, value, cause) -> this.removed.add(value + " " + cause));
+
+	StampedValuesTests() {
+		Moment now = Moment.now();
+		long ahead = TimeUnit.HOURS.toNanos(1);
+		this.freshness.leased(new Moment(now.nanos() + ahead, now.millis() + ahead));
+	}
+
+	@Test
+	void listenerAndStatisticsSeeAnEvictionOfAnotherInstance() {
+		var caffeine = this.builder.build();
+		StampedValues values = new StampedValues("prices", new LocalCaffeine(caffeine), this.freshness);
+		values.put("book", "old", this.freshness.stamp());
+		assertThat(values.get("book")).isEqualTo("old");
+		evict("book");
+		assertThat(values.get("book")).isNull();
+		assertThat(this.removed).containsExactly("old EXPLICIT");
+		assertThat(caffeine.stats()).extracting(CacheStats::hitCount, CacheStats::missCount).containsExactly(1L, 1L);
+	}
+
+	@Test
+	void stampsDoNotOutgrowACacheWithASize() {
+		StampedValues values = new StampedValues("prices", new LocalCaffeine(this.builder.maximumSize(10).build()),
+				this.freshness);
+		IntStream.range(0, 5000).forEach((key) -> values.put(key, "price", 0));
+		assertThat(values.keys()).hasSizeLessThan(1100);
+	}
+
+	@Test
+	void weakKeyDoesNotGetTheStampOfAnEqualOne() {
+		StampedValues values = new StampedValues("prices", new LocalCaffeine(this.builder.weakKeys().build()),
+				this.freshness);
+		List<String> first = List.of("book");
+		values.put(first, "old", this.freshness.stamp());
+		evict(first);
+		values.put(List.of("book"), "new", this.freshness.stamp());
+		assertThat(values.get(first)).isNull();
+	}
+
+	private void evict(Object key) {
+		this.freshness.evicted(List.of(Slots.ofKey("prices", key)), this.freshness.stamp());
+	}
+
+}
