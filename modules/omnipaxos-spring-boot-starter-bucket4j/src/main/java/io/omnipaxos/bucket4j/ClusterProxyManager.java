@@ -37,21 +37,36 @@ final class ClusterProxyManager extends AbstractProxyManager<String> {
 
 	private final Turns turns;
 
+	private final String prefix;
+
 	ClusterProxyManager(Replicated<BucketTable> table, int maxBuckets, ClientSideConfig config) {
 		super(config);
 		this.table = table;
+		this.prefix = "";
 		this.turns = new Turns(table, maxBuckets, config.getClientSideClock().orElse(TimeMeter.SYSTEM_MILLISECONDS),
 				config.getRequestTimeoutNanos().orElse(DEFAULT_TIMEOUT.toNanos()));
 	}
 
+	private ClusterProxyManager(ClusterProxyManager all, String prefix) {
+		super(all.getClientSideConfig());
+		this.table = all.table;
+		this.prefix = prefix;
+		this.turns = all.turns;
+	}
+
+	/** Returns a manager whose keys are separate from those of other names. */
+	ClusterProxyManager named(String name) {
+		return new ClusterProxyManager(this, name + '\0');
+	}
+
 	@Override
 	protected <T> CommandResult<T> execute(String key, Request<T> request) {
-		return join(this.turns.execute(id(key), request));
+		return join(this.turns.execute(id(this.prefix + key), request));
 	}
 
 	@Override
 	protected <T> CompletableFuture<CommandResult<T>> executeAsync(String key, Request<T> request) {
-		return forApplication(this.turns.execute(id(key), request));
+		return forApplication(this.turns.execute(id(this.prefix + key), request));
 	}
 
 	@Override
@@ -65,7 +80,7 @@ final class ClusterProxyManager extends AbstractProxyManager<String> {
 	}
 
 	private CompletableFuture<Boolean> remove(String key) {
-		return this.turns.fromCluster(this.table.submit(new Remove(id(key))));
+		return this.turns.fromCluster(this.table.submit(new Remove(id(this.prefix + key))));
 	}
 
 	@Override

@@ -9,8 +9,12 @@ import io.github.bucket4j.distributed.proxy.ProxyManager;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -33,9 +37,22 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration
 public final class OmniPaxosBucket4jAutoConfiguration {
 
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosBucket4jAutoConfiguration.class);
+
 	@Bean
 	StateType<BucketTable> omniPaxosBucketsStateType() {
 		return BucketTable.type();
+	}
+
+	@Bean
+	@ConditionalOnBooleanProperty(name = "omnipaxos.bucket4j.enabled", matchIfMissing = true)
+	SmartInitializingSingleton omniPaxosOwnProxyManagerWarning(BeanFactory beans) {
+		return () -> {
+			if (!beans.containsBean("omniPaxosProxyManager")) {
+				logger.warn("The bucket4j starter does nothing, because the application has its own ProxyManager."
+						+ " Remove that bean, or the starter");
+			}
+		};
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -97,10 +97,11 @@ final class DelayedResult {
 		}
 	}
 
+	@SuppressWarnings("FutureReturnValueIgnored")
 	private @Nullable Object delay(@Nullable Object result) {
 		if (result instanceof CompletableFuture<?> future) {
-			return future.handle((value, failure) -> evicted())
-				.thenCompose((evicted) -> evicted)
+			return future.handle((value, failure) -> true)
+				.thenCompose((ended) -> evicted())
 				.thenCompose((done) -> future);
 		}
 		ReactiveAdapter adapter = (REACTOR && result != null) ? Reactor.adapter(result.getClass()) : null;
@@ -111,6 +112,7 @@ final class DelayedResult {
 		return result;
 	}
 
+	@SuppressWarnings("CollectionUndefinedEquality")
 	private CompletableFuture<Void> evicted() {
 		List<CompletableFuture<?>> started = List.copyOf(this.evictions);
 		return CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new))
