@@ -494,6 +494,7 @@
 				<module>examples/manual</module>
 				<module>system-tests</module>
 				<module>system-tests/earliest-boot</module>
+				<module>system-tests/ordinary-service</module>
 			</modules>
 		</profile>
 		<profile>
@@ -728,6 +729,7 @@
 								<excludeArtifact>manual-examples</excludeArtifact>
 								<excludeArtifact>system-tests</excludeArtifact>
 								<excludeArtifact>earliest-boot</excludeArtifact>
+								<excludeArtifact>ordinary-service</excludeArtifact>
 							</excludeArtifacts>
 						</configuration>
 					</plugin>
