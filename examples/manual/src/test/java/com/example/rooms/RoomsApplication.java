@@ -1,0 +1,8 @@
+package com.example.rooms;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class RoomsApplication {
+
+}
