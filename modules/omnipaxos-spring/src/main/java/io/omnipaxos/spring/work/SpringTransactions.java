@@ -165,6 +165,9 @@ final class SpringTransactions implements WorkTransactions {
 
 		private long deadline;
 
+		/** The relay may need the connection that this thread has, so nothing waits. */
+		private boolean relayed;
+
 		AfterCommit(String start, @Nullable String key, Consumer<CompletableFuture<?>> committed) {
 			this.start = start;
 			this.key = key;
@@ -204,7 +207,7 @@ final class SpringTransactions implements WorkTransactions {
 			if (status == STATUS_COMMITTED && this.passed == null) {
 				pass(startWithoutRow());
 			}
-			if (this.passed != null && isPassedInTime(this.passed) && this.key != null) {
+			if (this.passed != null && !this.relayed && isPassedInTime(this.passed) && this.key != null) {
 				removeRow(this.key);
 			}
 		}
@@ -225,6 +228,7 @@ final class SpringTransactions implements WorkTransactions {
 			}
 			catch (RuntimeException ex) {
 				logger.debug("The connection of a commit can't be used after it, so the relay reads the start", ex);
+				this.relayed = true;
 				return Objects.requireNonNull(SpringTransactions.this.relay).request();
 			}
 			if (this.row == Committed.ELSEWHERE && SpringTransactions.this.warnedOfTenants.compareAndSet(false, true)) {

@@ -215,7 +215,10 @@ final class WorkTables {
 				return statement.doInConnection(connection);
 			}
 			finally {
-				connection.commit();
+				// Hibernate has switched the connection back, and JDBC's manager has not.
+				if (!connection.getAutoCommit()) {
+					connection.commit();
+				}
 			}
 		});
 	}
