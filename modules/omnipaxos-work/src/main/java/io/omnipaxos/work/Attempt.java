@@ -177,10 +177,15 @@ final class Attempt {
 
 	private @Nullable String callTraced(Callable<@Nullable String> step) throws Exception {
 		Snapshot work = this.journal.work;
-		WorkTransactions transactions = this.options.transactional() ? this.setup.transactions : null;
 		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(),
-				() -> (transactions != null) ? transactions.once(work.id(), this.key, () -> callUnlessLate(step))
-						: step.call());
+				() -> this.options.transactional() ? callInTransaction(() -> callUnlessLate(step)) : step.call());
+	}
+
+	private @Nullable String callInTransaction(Callable<@Nullable String> step) throws Exception {
+		WorkTransactions transactions = Objects.requireNonNull(this.setup.transactions);
+		String id = this.journal.work.id();
+		Integer isolation = this.options.isolation();
+		return (isolation != null) ? transactions.once(id, this.key, isolation, step) : transactions.once(id, this.key, step);
 	}
 
 	/** Rolls a transaction back whose step has ignored the interrupt, as JDBC does. */

@@ -3,6 +3,7 @@ package io.omnipaxos.work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.Backoff;
@@ -14,22 +15,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param attempts how often a step is run before it fails
  * @param fatal exceptions after which it is not run again
+ * @param isolation level of its transaction, or {@code null} for the database's default
  * @param atOnce how many branches are in progress at most
  * @param perSecond how many steps of branches begin in a second, or zero for any number
  * @param settings the calls that have set these
  */
 record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pauses, @Nullable Duration timeout,
-		boolean transactional, int atOnce, int perSecond, List<Setting> settings) {
+		boolean transactional, @Nullable Integer isolation, int atOnce, int perSecond, List<Setting> settings) {
 
-	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false,
-			Integer.MAX_VALUE, 0, List.of());
+	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false, null, Integer.MAX_VALUE, 0, List.of());
 
 	/** Longer times would overflow. */
 	static final Duration LONGEST = Duration.ofDays(36_500);
 
+	/** Those of JDBC, from READ UNCOMMITTED to SERIALIZABLE. */
+	private static final Set<Integer> ISOLATION_LEVELS = Set.of(1, 2, 4, 8);
+
 	Options withAttempts(int most) {
 		check(most > 0, "A step can't have %s attempts".formatted(most));
-		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, this.perSecond,
+		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce, this.perSecond,
 				and("attempts", false));
 	}
 
@@ -37,7 +41,7 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 		List<Class<? extends Throwable>> more = Stream
 			.<Class<? extends Throwable>>concat(this.fatal.stream(), Stream.of(Objects.requireNonNull(type)))
 			.toList();
-		return new Options(this.attempts, more, this.pauses, this.timeout, this.transactional, this.atOnce,
+		return new Options(this.attempts, more, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce,
 				this.perSecond, and("failOn", false));
 	}
 
@@ -45,30 +49,35 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 		check(isUsable(first) && isUsable(longest) && first.compareTo(longest) <= 0,
 				"Pauses can't grow from %s to %s. They take a millisecond to a hundred years".formatted(first,
 						longest));
-		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional,
+		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional, this.isolation,
 				this.atOnce, this.perSecond, and("pauses", false));
 	}
 
 	Options withTimeout(Duration limit) {
 		check(isUsable(limit), "A timeout takes a millisecond to a hundred years, and not " + limit);
-		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.atOnce,
+		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.isolation, this.atOnce,
 				this.perSecond, and("timeout", false));
 	}
 
 	Options inTransaction() {
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.atOnce, this.perSecond,
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.isolation, this.atOnce, this.perSecond,
 				and("inTransaction", false));
+	}
+
+	Options inTransaction(int level) {
+		check(ISOLATION_LEVELS.contains(level), "%s is no isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE".formatted(level));
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, level, this.atOnce, this.perSecond, and("inTransaction", false));
 	}
 
 	Options withAtOnce(int most) {
 		check(most > 0, "At least one branch has to run at once, and not " + most);
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, most,
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, most,
 				this.perSecond, and("atOnce", true));
 	}
 
 	Options withPerSecond(int most) {
 		check(most > 0, "At least one step has to begin in a second, and not " + most);
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.atOnce, most,
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce, most,
 				and("perSecond", true));
 	}
 

@@ -60,7 +60,12 @@ record RunSteps(Journal journal, Options options) implements Steps {
 	}
 
 	@Override
-	public Steps atOnce(int most) {
+	public Steps inTransaction(int isolation) {
+return new RunSteps(this.journal, this.options.inTransaction(isolation));
+}
+
+@Override
+public Steps atOnce(int most) {
 		return new RunSteps(this.journal, this.options.withAtOnce(most));
 	}
 

@@ -220,7 +220,12 @@ public final class TestSteps implements Steps {
 	}
 
 	@Override
-	public Steps atOnce(int most) {
+	public Steps inTransaction(int isolation) {
+return with(this.options.inTransaction(isolation));
+}
+
+@Override
+public Steps atOnce(int most) {
 		return with(this.options.withAtOnce(most));
 	}
 

@@ -38,6 +38,15 @@ public interface WorkTransactions {
 	@Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception;
 
 	/**
+	 * Calls a step {@linkplain #once(String, String, Callable) once}, in a transaction with an
+	 * isolation level. By default, that is refused.
+	 * @param isolation a level of JDBC
+	 */
+	default @Nullable String once(String id, String key, int isolation, Callable<@Nullable String> step) throws Exception {
+		throw new UnsupportedOperationException("%s can't set the isolation of a step".formatted(getClass()));
+	}
+
+	/**
 	 * Returns how many steps of a node may be in {@link #once} at the same time, at least
 	 * one. Further ones wait in their order, and their timeouts begin after that. By
 	 * default, there is no limit.

@@ -29,7 +29,9 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -73,6 +75,9 @@ final class SpringTransactions implements WorkTransactions {
 				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default", local) : null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
 		this.maxSteps = (this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE;
+		if (this.tables != null) {
+			beans.getBeanProvider(TransactionAspectSupport.class).forEach(StepIsolation::observe);
+		}
 		if (this.tables != null && beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared)) {
 			require(this.tables);
 		}
@@ -136,11 +141,17 @@ final class SpringTransactions implements WorkTransactions {
 
 	@Override
 	public @Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception {
+		return once(id, key, TransactionDefinition.ISOLATION_DEFAULT, step);
+	}
+
+	@Override
+	public @Nullable String once(String id, String key, int isolation, Callable<@Nullable String> step)
+			throws Exception {
 		if (this.tables == null) {
 			throw new IllegalStateException(
 					"steps.inTransaction() needs a transaction manager of JDBC or JPA. If there are several, make one @Primary");
 		}
-		return this.tables.once(id, key, step);
+		return this.tables.once(id, key, isolation, step);
 	}
 
 	/** Passes a start on when its transaction has ended. */

@@ -261,12 +261,25 @@ final class WorkTables {
 
 	/** Calls a step, unless its transaction has committed before. */
 	@Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception {
+		return once(id, key, TransactionDefinition.ISOLATION_DEFAULT, step);
+	}
+
+	/**
+	 * The same with an isolation level, which the methods that the step calls may raise.
+	 */
+	@Nullable String once(String id, String key, int isolation, Callable<@Nullable String> step) throws Exception {
 		if (!isUsable()) {
 			throw new IllegalStateException(this.missing);
 		}
+		StepIsolation level = new StepIsolation(dataSource(), isolation);
 		while (true) {
 			try {
-				return this.transactions.run((status) -> callAndStore(id, key, step));
+				return this.transactions
+					.run(level.get(), (status) -> Optional.ofNullable(callAndStore(id, key, level, step)))
+					.orElse(null);
+			}
+			catch (StepIsolation.RaisedException ex) {
+				logger.debug("A step of the workflow '{}' runs again", ForeignText.of(id), ex);
 			}
 			catch (Exception ex) {
 				// The step may have run before, or the commit may have succeeded.
@@ -283,7 +296,8 @@ final class WorkTables {
 	}
 
 	/** The row comes first, so that another attempt waits until this one has ended. */
-	private @Nullable String callAndStore(String id, String key, Callable<@Nullable String> step) throws Exception {
+	private @Nullable String callAndStore(String id, String key, StepIsolation level, Callable<@Nullable String> step)
+			throws Exception {
 		try {
 			GuardedTransactions.claim(() -> "A step of the workflow '%s'".formatted(ForeignText.of(id)),
 					() -> this.jdbc.update(
@@ -295,7 +309,7 @@ final class WorkTables {
 		catch (DataIntegrityViolationException ex) {
 			throw new KeyTakenException(ex);
 		}
-		String result = step.call();
+		String result = level.watch(step);
 		// Also without a result: it fails if the database has aborted the transaction.
 		int rows = this.jdbc.update("UPDATE omnipaxos_work_step SET content = ? WHERE step_key = ?",
 				(result != null) ? ascii(result) : NO_RESULT, key);

@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.work;
 
 import java.io.IOException;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -39,6 +42,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -91,6 +97,9 @@ class SpringTransactionsTests {
 				() -> new Orders(this.jdbc, new AtomicInteger(), new CompletableFuture<>()));
 		this.context.registerBean(DurableMethods.class, () -> new DurableMethods(this.context.getBeanFactory(),
 				this.context.getBeanProvider(WorkRunner.class)));
+		this.context.register(Transactions.class);
+		this.context.registerBean(Rooms.class, () -> new Rooms(this.jdbc));
+		this.context.registerBean(Stays.class);
 		this.node.start();
 		this.context.refresh();
 	}
@@ -115,6 +124,15 @@ class SpringTransactionsTests {
 		assertThat(get(this.work.result("committed", String.class))).isEqualTo("Bücher 📚");
 		assertThat(get(this.work.status("rolled back"))).isEmpty();
 		Awaitility.await().until(() -> this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start").isEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "set", "declared", "declared and caught" })
+	void aStepHasTheIsolationThatItSetsOrItsServiceDeclaresAndTakesEffectOnce(String how) {
+		get(this.work.start(how, Stays::book, how));
+
+		assertThat(get(this.work.result(how, Integer.class))).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+		assertThat(this.jdbc.queryForList("SELECT name FROM booking", String.class)).containsExactly(how);
 	}
 
 	@Test
@@ -353,6 +371,56 @@ class SpringTransactionsTests {
 
 	static <T> T get(CompletableFuture<T> future) {
 		return future.orTimeout(20, TimeUnit.SECONDS).join();
+	}
+
+	@EnableTransactionManagement
+	static class Transactions {
+
+	}
+
+	static class Rooms {
+
+		private final JdbcTemplate jdbc;
+
+		Rooms(JdbcTemplate jdbc) {
+			this.jdbc = jdbc;
+		}
+
+		@Transactional
+		Integer book(String guest) {
+			this.jdbc.update("INSERT INTO booking VALUES (?)", guest);
+			return this.jdbc.execute(Connection::getTransactionIsolation);
+		}
+
+		@Transactional(isolation = Isolation.SERIALIZABLE)
+		Integer checkStrictly() {
+			return this.jdbc.execute(Connection::getTransactionIsolation);
+		}
+
+	}
+
+	record Stays(Rooms rooms) {
+
+		@Durable
+		Integer book(String how, Steps steps) {
+			if (how.equals("set")) {
+				return steps.inTransaction(Connection.TRANSACTION_SERIALIZABLE)
+					.run("book", Integer.class, (key) -> this.rooms.book(how));
+			}
+			return steps.inTransaction().attempts(1).run("book", Integer.class, (key) -> {
+				this.rooms.book(how);
+				try {
+					return this.rooms.checkStrictly();
+				}
+				catch (RuntimeException ex) {
+					if (how.endsWith("caught")) {
+						return 0;
+					}
+					throw ex;
+				}
+			});
+		}
+
 	}
 
 	record Orders(JdbcTemplate jdbc, AtomicInteger attempts, CompletableFuture<Integer> ended) {

@@ -46,9 +46,6 @@ public final class GuardedTransactions {
 
 	private static final Duration LOCKED_PAUSE = Duration.ofMillis(50);
 
-	private static final TransactionDefinition NEW = new DefaultTransactionDefinition(
-			TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-
 	private final PlatformTransactionManager manager;
 
 	private final DataSource dataSource;
@@ -125,10 +122,18 @@ public final class GuardedTransactions {
 	 * locked, and the thread is not interrupted.
 	 */
 	public <T extends @Nullable Object, X extends Exception> T run(Work<T, X> work) throws X {
+		return run(TransactionDefinition.ISOLATION_DEFAULT, work);
+	}
+
+	/** {@linkplain #run(Work) Runs work} in a transaction with an isolation level. */
+	public <T extends @Nullable Object, X extends Exception> T run(int isolation, Work<T, X> work) throws X {
+		DefaultTransactionDefinition definition = new DefaultTransactionDefinition(
+				TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		definition.setIsolationLevel(isolation);
 		long warnAt = System.nanoTime() + STATEMENT_LIMIT.toNanos();
 		while (true) {
 			try {
-				return runOnce(work);
+				return runOnce(definition, work);
 			}
 			catch (RowLockedException ex) {
 				if (Thread.currentThread().isInterrupted()) {
@@ -158,8 +163,9 @@ public final class GuardedTransactions {
 		}
 	}
 
-	private <T extends @Nullable Object, X extends Exception> T runOnce(Work<T, X> work) throws X {
-		TransactionStatus transaction = begin();
+	private <T extends @Nullable Object, X extends Exception> T runOnce(TransactionDefinition definition,
+			Work<T, X> work) throws X {
+		TransactionStatus transaction = begin(definition);
 		T result;
 		try {
 			result = work.run(transaction);
@@ -172,9 +178,9 @@ public final class GuardedTransactions {
 		return result;
 	}
 
-	private TransactionStatus begin() {
+	private TransactionStatus begin(TransactionDefinition definition) {
 		for (int tried = 1;; tried++) {
-			TransactionStatus transaction = this.manager.getTransaction(NEW);
+			TransactionStatus transaction = this.manager.getTransaction(definition);
 			try {
 				watch();
 				return transaction;
