@@ -1,4 +1,4 @@
-# The key-value store of the tutorial on three pods, for Kubernetes 1.30 or later. The first time:
+# The key-value store of the sample on three pods, for Kubernetes 1.30 or later. The first time:
 #   kubectl create secret generic kv --from-literal=secret="$(openssl rand -base64 32)"
 #   kubectl apply -f deploy/kubernetes/kv.yaml
 

@@ -34,13 +34,8 @@ class ExamplesTests {
 		.map((file) -> withoutLayout(DocumentationTests.read(file)))
 		.toList();
 
-	static Stream<Path> documents() {
-		return DocumentationTests.documents()
-			.filter((page) -> !DocumentationTests.read(page).contains("<!-- untested examples -->"));
-	}
-
 	@ParameterizedTest
-	@MethodSource("documents")
+	@MethodSource("io.omnipaxos.architecture.DocumentationTests#documents")
 	void javaBlocksQuoteTestedCode(Path document) {
 		assertThat(DocumentationTests.code(document, "java")).filteredOn((block) -> !isQuoted(block))
 			.as("blocks of %s that no tested package contains: see CONTRIBUTING.md", document)
