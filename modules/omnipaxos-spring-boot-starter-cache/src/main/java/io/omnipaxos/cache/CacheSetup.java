@@ -79,7 +79,8 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 		}
 		for (String bean : this.beans.getBeanDefinitionNames()) {
 			Class<?> type = this.beans.getType(bean, false);
-			if (type != null && Advised.class.isAssignableFrom(type)) {
+			// The type of a factory's product, such as a repository, is its interface.
+			if (type != null && (type.isInterface() || Advised.class.isAssignableFrom(type))) {
 				views.createCachesOf(ClassUtils.getUserClass(type));
 			}
 		}
