@@ -92,12 +92,16 @@ public final class OmniPaxosSessionAutoConfiguration {
 			}
 			logger.info("All instances share the HTTP sessions. Of concurrent changes to one attribute, only one is"
 					+ " kept, and AsyncContext.complete() saves none. See docs/guides/sessions.md");
-			return new ClusterSessionRepository(new TableCalls(table, () -> cause(table, watch.getObject())), codec,
-					ids.getIfUnique(UuidSessionIdGenerator::getInstance), sessionScoped(context.getBeanFactory()),
-					ConfiguredTimeout.of(context), capacity, events);
+			return new ClusterSessionRepository(new TableCalls(table, () -> cause(table, node, watch.getObject())),
+					codec, ids.getIfUnique(UuidSessionIdGenerator::getInstance),
+					sessionScoped(context.getBeanFactory()), ConfiguredTimeout.of(context), capacity, events);
 		}
 
-		private static String cause(Replicated<SessionTable> table, ProgressWatch watch) {
+		private static String cause(Replicated<SessionTable> table, OmniPaxosNode node, ProgressWatch watch) {
+			if (table.log().indexes().decided() == 0 && table.log().leader().isEmpty()
+					&& node.logs().stream().anyMatch((other) -> other.leader().isPresent())) {
+				return "It is a new log, and starts once the other instances have the session starter, too";
+			}
 			HealthReason reason = watch.health().reason(table.log());
 			return (reason != null) ? reason.text() : "Check the database, or the connections between the instances";
 		}

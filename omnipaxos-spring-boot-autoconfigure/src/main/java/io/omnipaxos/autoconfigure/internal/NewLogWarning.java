@@ -24,6 +24,10 @@ public final class NewLogWarning extends Lookout {
 
 	private static final Logger logger = LoggerFactory.getLogger(NewLogWarning.class);
 
+	private static final String WARNING = "The {} starter does not work yet. Its new log {} starts once the other"
+			+ " instances have it, too. Until then, {}. Finish the update. To avoid this, add the starter with"
+			+ " '{}=false', and remove that setting in the next release";
+
 	/** By the names of their logs. */
 	private static final Map<String, Starter> STARTERS = Map.of( //
 			"omnipaxos.buckets", new Starter("bucket4j", "calls of rate limits fail"), //
@@ -35,7 +39,7 @@ public final class NewLogWarning extends Lookout {
 
 	private final NodeHealth health;
 
-	/** The logs of enabled starters about which it has not warned. */
+	/** The logs of enabled starters, until they start or get a warning. */
 	private final Set<String> watched = new HashSet<>();
 
 	private final Map<String, Long> waitingSince = new HashMap<>();
@@ -59,21 +63,27 @@ public final class NewLogWarning extends Lookout {
 
 	/** While a node starts, any log may seem to wait for a moment. */
 	private void check(ReplicatedLog<?> log) {
-		HealthReason reason = this.health.reason(log);
 		Starter starter = STARTERS.get(log.name());
-		if (starter == null || reason == null || reason.code() != HealthCode.NEW_LOG || log.leader().isPresent()) {
+		if (starter == null || log.leader().isPresent()) {
+			this.watched.remove(log.name());
+			return;
+		}
+		if (!waits(log)) {
 			this.waitingSince.remove(log.name());
 			return;
 		}
 		long since = this.waitingSince.computeIfAbsent(log.name(), (name) -> System.nanoTime());
 		if (System.nanoTime() - since > this.node.tolerance().toNanos()) {
 			this.watched.remove(log.name());
-			logger.warn(
-					"The {} starter does not work yet, because other instances lack its new log {}. {}. Until then, {}."
-							+ " Finish the update. To avoid this, add the starter with '{}=false', and remove that"
-							+ " setting in the next release",
-					starter.name(), log.name(), reason.text(), starter.consequence(), starter.property());
+			logger.warn(WARNING, starter.name(), log.name(), starter.consequence(), starter.property());
 		}
+	}
+
+	/** Health may take longer to tell a new log from one without a majority. */
+	private boolean waits(ReplicatedLog<?> log) {
+		HealthReason reason = this.health.reason(log);
+		return (reason != null && reason.code() == HealthCode.NEW_LOG)
+				|| this.node.logs().stream().anyMatch((other) -> other.leader().isPresent());
 	}
 
 	private record Starter(String name, String consequence) {
