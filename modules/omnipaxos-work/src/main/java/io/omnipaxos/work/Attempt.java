@@ -185,7 +185,8 @@ final class Attempt {
 		WorkTransactions transactions = Objects.requireNonNull(this.setup.transactions);
 		String id = this.journal.work.id();
 		Integer isolation = this.options.isolation();
-		return (isolation != null) ? transactions.once(id, this.key, isolation, step) : transactions.once(id, this.key, step);
+		return (isolation != null) ? transactions.once(id, this.key, isolation, step)
+				: transactions.once(id, this.key, step);
 	}
 
 	/** Rolls a transaction back whose step has ignored the interrupt, as JDBC does. */

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pauses, @Nullable Duration timeout,
 		boolean transactional, @Nullable Integer isolation, int atOnce, int perSecond, List<Setting> settings) {
 
-	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false, null, Integer.MAX_VALUE, 0, List.of());
+	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false, null,
+			Integer.MAX_VALUE, 0, List.of());
 
 	/** Longer times would overflow. */
 	static final Duration LONGEST = Duration.ofDays(36_500);
@@ -33,52 +34,54 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 
 	Options withAttempts(int most) {
 		check(most > 0, "A step can't have %s attempts".formatted(most));
-		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce, this.perSecond,
-				and("attempts", false));
+		return new Options(most, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce,
+				this.perSecond, and("attempts", false));
 	}
 
 	Options withFatal(Class<? extends Throwable> type) {
 		List<Class<? extends Throwable>> more = Stream
 			.<Class<? extends Throwable>>concat(this.fatal.stream(), Stream.of(Objects.requireNonNull(type)))
 			.toList();
-		return new Options(this.attempts, more, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce,
-				this.perSecond, and("failOn", false));
+		return new Options(this.attempts, more, this.pauses, this.timeout, this.transactional, this.isolation,
+				this.atOnce, this.perSecond, and("failOn", false));
 	}
 
 	Options withPauses(Duration first, Duration longest) {
 		check(isUsable(first) && isUsable(longest) && first.compareTo(longest) <= 0,
 				"Pauses can't grow from %s to %s. They take a millisecond to a hundred years".formatted(first,
 						longest));
-		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional, this.isolation,
-				this.atOnce, this.perSecond, and("pauses", false));
+		return new Options(this.attempts, this.fatal, new Backoff(first, longest), this.timeout, this.transactional,
+				this.isolation, this.atOnce, this.perSecond, and("pauses", false));
 	}
 
 	Options withTimeout(Duration limit) {
 		check(isUsable(limit), "A timeout takes a millisecond to a hundred years, and not " + limit);
-		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.isolation, this.atOnce,
-				this.perSecond, and("timeout", false));
+		return new Options(this.attempts, this.fatal, this.pauses, limit, this.transactional, this.isolation,
+				this.atOnce, this.perSecond, and("timeout", false));
 	}
 
 	Options inTransaction() {
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.isolation, this.atOnce, this.perSecond,
-				and("inTransaction", false));
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, this.isolation, this.atOnce,
+				this.perSecond, and("inTransaction", false));
 	}
 
 	Options inTransaction(int level) {
-		check(ISOLATION_LEVELS.contains(level), "%s is no isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE".formatted(level));
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, level, this.atOnce, this.perSecond, and("inTransaction", false));
+		check(ISOLATION_LEVELS.contains(level),
+				"%s is no isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE".formatted(level));
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, true, level, this.atOnce,
+				this.perSecond, and("inTransaction", false));
 	}
 
 	Options withAtOnce(int most) {
 		check(most > 0, "At least one branch has to run at once, and not " + most);
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, most,
-				this.perSecond, and("atOnce", true));
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation,
+				most, this.perSecond, and("atOnce", true));
 	}
 
 	Options withPerSecond(int most) {
 		check(most > 0, "At least one step has to begin in a second, and not " + most);
-		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation, this.atOnce, most,
-				and("perSecond", true));
+		return new Options(this.attempts, this.fatal, this.pauses, this.timeout, this.transactional, this.isolation,
+				this.atOnce, most, and("perSecond", true));
 	}
 
 	private List<Setting> and(String option, boolean forBranches) {

@@ -61,11 +61,11 @@ record RunSteps(Journal journal, Options options) implements Steps {
 
 	@Override
 	public Steps inTransaction(int isolation) {
-return new RunSteps(this.journal, this.options.inTransaction(isolation));
-}
+		return new RunSteps(this.journal, this.options.inTransaction(isolation));
+	}
 
-@Override
-public Steps atOnce(int most) {
+	@Override
+	public Steps atOnce(int most) {
 		return new RunSteps(this.journal, this.options.withAtOnce(most));
 	}
 

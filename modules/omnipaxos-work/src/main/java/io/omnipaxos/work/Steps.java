@@ -103,17 +103,19 @@ public interface Steps {
 	 * database that also stores its result. So what it does there takes effect exactly
 	 * once, if all nodes share that database.
 	 * <p>
-	 * If a step calls a {@code @Transactional} method that declares a stricter isolation than
-	 * its transaction has, it is rolled back, and runs again with that isolation.
+	 * If a step calls a {@code @Transactional} method that declares a stricter isolation
+	 * than its transaction has, it is rolled back, and runs again with that isolation.
 	 */
 	default Steps inTransaction() {
 		throw unsupported();
 	}
 
 	/**
-	 * Returns the same steps, each of which runs {@linkplain #inTransaction() in a transaction}
-	 * with an isolation level. A conflict with another transaction fails the attempt.
-	 * @param isolation a level of JDBC, such as {@code Connection.TRANSACTION_SERIALIZABLE}
+	 * Returns the same steps, each of which runs {@linkplain #inTransaction() in a
+	 * transaction} with an isolation level. A conflict with another transaction fails the
+	 * attempt.
+	 * @param isolation a level of JDBC, such as
+	 * {@code Connection.TRANSACTION_SERIALIZABLE}
 	 */
 	default Steps inTransaction(int isolation) {
 		throw unsupported();

@@ -221,11 +221,11 @@ public final class TestSteps implements Steps {
 
 	@Override
 	public Steps inTransaction(int isolation) {
-return with(this.options.inTransaction(isolation));
-}
+		return with(this.options.inTransaction(isolation));
+	}
 
-@Override
-public Steps atOnce(int most) {
+	@Override
+	public Steps atOnce(int most) {
 		return with(this.options.withAtOnce(most));
 	}
 

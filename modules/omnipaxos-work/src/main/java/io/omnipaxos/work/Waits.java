@@ -151,7 +151,7 @@ record Waits(Journal journal) {
 		Step step = known.isWaiting() ? this.journal.waiting.await(current, name, known) : known;
 		if (step.lacksRoomForResult()) {
 			throw current.leave(Why.FAILED,
-					"The child '%s' is done, but the workflow has no room for its result. Cancel the workflow"
+					"The child '%s' is done, but the workflow has no room for the result. Cancel the workflow"
 						.formatted(name));
 		}
 		if (!step.isDone()) {

@@ -38,11 +38,12 @@ public interface WorkTransactions {
 	@Nullable String once(String id, String key, Callable<@Nullable String> step) throws Exception;
 
 	/**
-	 * Calls a step {@linkplain #once(String, String, Callable) once}, in a transaction with an
-	 * isolation level. By default, that is refused.
+	 * Calls a step {@linkplain #once(String, String, Callable) once}, in a transaction
+	 * with an isolation level. By default, that is refused.
 	 * @param isolation a level of JDBC
 	 */
-	default @Nullable String once(String id, String key, int isolation, Callable<@Nullable String> step) throws Exception {
+	default @Nullable String once(String id, String key, int isolation, Callable<@Nullable String> step)
+			throws Exception {
 		throw new UnsupportedOperationException("%s can't set the isolation of a step".formatted(getClass()));
 	}
 
