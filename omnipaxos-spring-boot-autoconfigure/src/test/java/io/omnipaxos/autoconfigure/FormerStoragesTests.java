@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -80,6 +81,29 @@ class FormerStoragesTests {
 		appendOne(this.release);
 		assertThatItIsRefused(this.release.withUserConfiguration(Billing.class),
 				"the database of 'spring.datasource.url'");
+	}
+
+	@Test
+	void aUrlThatConnectionDetailsOverrideIsNotSearched() {
+		appendOne(this.release);
+		appendOne(this.release.withBean(JdbcConnectionDetails.class, () -> new JdbcConnectionDetails() {
+
+			@Override
+			public String getJdbcUrl() {
+				return "jdbc:h2:file:" + FormerStoragesTests.this.directory.resolve("container");
+			}
+
+			@Override
+			public String getUsername() {
+				return "sa";
+			}
+
+			@Override
+			public String getPassword() {
+				return "";
+			}
+
+		}));
 	}
 
 	@Test

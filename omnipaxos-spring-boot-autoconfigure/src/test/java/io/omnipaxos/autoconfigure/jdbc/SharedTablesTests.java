@@ -56,6 +56,15 @@ class SharedTablesTests {
 		assertThatNoException().isThrownBy(() -> start("books"));
 	}
 
+	@Test
+	void aDatabaseThatCannotRunTheStatementsIsRefused() {
+		SharedTables tables = new SharedTables(new DriverManagerDataSource(
+				"jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1;MODE=Oracle".formatted(UUID.randomUUID())), "kv");
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
+			.isThrownBy(() -> tables.prepare(new OmniPaxosJdbcProperties(), true, List.of()))
+			.withMessageContainingAll("The database can't keep the logs", "docs/deploy/database.md");
+	}
+
 	/** Such as the one that Spring Boot creates if the URL is missing. */
 	@Test
 	void aDatabaseInMemoryIsNotSaidToSurviveTheInstances() {

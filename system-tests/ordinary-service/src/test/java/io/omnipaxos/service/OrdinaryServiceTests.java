@@ -82,6 +82,7 @@ class OrdinaryServiceTests {
 			try (Customers regulars = new Customers(this.instances, 1, this.confirmed)) {
 				this.customers = regulars;
 				awaitService("the start", this.instances);
+				assertThat(first.output() + second.output()).doesNotContain(" ERROR ", "ballot");
 				stall();
 				outage(outage);
 				fullPool(outage);

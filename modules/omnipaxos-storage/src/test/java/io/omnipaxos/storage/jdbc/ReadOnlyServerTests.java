@@ -61,7 +61,7 @@ class ReadOnlyServerTests {
 	 * option.
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { 1290, 1836 })
+	@ValueSource(ints = { 1036, 1290, 1836 })
 	void aWriteWaitsUntilMariaDbTakesWrites(int error) {
 		DataSource server = InnoDb.MARIADB.dataSource(InnoDb.MARIADB.newDatabase());
 		Schemas.create(server, "mariadb");

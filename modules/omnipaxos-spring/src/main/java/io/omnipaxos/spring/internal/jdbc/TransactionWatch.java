@@ -146,8 +146,12 @@ final class TransactionWatch implements TransactionSynchronization {
 	@Override
 	public void beforeCompletion() {
 		this.turn.lock();
-		this.completing = true;
-		this.turn.unlock();
+		try {
+			this.completing = true;
+		}
+		finally {
+			this.turn.unlock();
+		}
 	}
 
 	@Override
