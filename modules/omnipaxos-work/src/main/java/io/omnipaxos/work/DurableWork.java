@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,9 @@ public interface DurableWork {
 	 * Returns the result of a workflow.
 	 * @param type class of the result
 	 * @return future that completes when the workflow is done; fails with a
-	 * {@link WorkFailedException} when it fails or is cancelled
+	 * {@link WorkFailedException} when it fails or is cancelled. If this node stops, and
+	 * no other one completes the workflow within ten seconds, it fails with an
+	 * {@link OutcomeUnknownException}: ask another node then
 	 */
 	<R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type);
 

@@ -1,12 +1,15 @@
 package io.omnipaxos.work;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -33,6 +36,11 @@ import tools.jackson.databind.json.JsonMapper;
  * @since 0.1.0
  */
 public final class WorkRunner {
+
+	/** Well within the time that Spring Boot gives to requests when it shuts down. */
+	private static final Duration RESULTS_GRACE = Duration.ofSeconds(10);
+
+	private static final Duration RESULTS_INTERVAL = Duration.ofMillis(100);
 
 	private final OmniPaxosNode node;
 
@@ -172,7 +180,8 @@ public final class WorkRunner {
 
 	/**
 	 * Stops running workflows. Other nodes continue each of them when its present step
-	 * has ended. Stop the node after that.
+	 * has ended. Stop the node after that. Callers that wait for results still get them
+	 * for ten seconds, if other nodes run workflows.
 	 * @return future that completes when no step is running
 	 */
 	public synchronized CompletableFuture<Void> stop() {
@@ -180,10 +189,28 @@ public final class WorkRunner {
 		if (ending == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return ending.stop().thenRun(() -> ended(ending)).copy();
+		return ending.stop().thenRun(() -> lookForResults(ending, System.nanoTime() + RESULTS_GRACE.toNanos())).copy();
 	}
 
-	private synchronized void ended(LockLoop ended) {
+	/** Requests that are in progress may wait for workflows that other nodes complete. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void lookForResults(LockLoop ended, long deadline) {
+		Executor later = CompletableFuture.delayedExecutor(RESULTS_INTERVAL.toMillis(), TimeUnit.MILLISECONDS,
+				this.setup.threads.callbacks());
+		this.table.readLocal((works) -> !works.workers().isEmpty())
+			.completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
+			.whenComplete((others, failure) -> {
+				if (failure == null && others && System.nanoTime() - deadline < 0) {
+					this.work.results().ended(null);
+					later.execute(() -> lookForResults(ended, deadline));
+				}
+				else {
+					later.execute(() -> closeResults(ended));
+				}
+			});
+	}
+
+	private synchronized void closeResults(LockLoop ended) {
 		// Otherwise it was started again meanwhile.
 		if (ended.equals(this.loop)) {
 			this.work.results().open(false);

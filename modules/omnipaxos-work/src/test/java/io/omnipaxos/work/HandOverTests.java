@@ -93,7 +93,7 @@ class HandOverTests {
 			first.answer.countDown();
 			int other = (first.node + 1) % this.beans.size();
 			assertThat(answer(cluster.work(other).result("slow", Integer.class))).isNotEqualTo(first.node);
-			assertThat(result).failsWithin(Duration.ofSeconds(20));
+			assertThat(result).failsWithin(Duration.ofSeconds(40));
 		}
 	}
 
@@ -116,8 +116,24 @@ class HandOverTests {
 		}
 	}
 
+	@Test
+	void aNodeThatStopsStillPassesOnAResultThatComesSoon() {
+		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
+			answer(cluster.work(0).start("slow", Slow::work, "x"));
+			Awaitility.await().until(() -> !this.keys.isEmpty());
+			Slow running = this.beans.stream().filter((bean) -> bean.entered).findFirst().orElseThrow();
+			int other = (running.node + 1) % this.beans.size();
+			CompletableFuture<Integer> result = cluster.work(other).result("slow", Integer.class);
+			answer(cluster.stop(other));
+			running.answer.countDown();
+
+			assertThat(answer(result)).isEqualTo(running.node);
+		}
+	}
+
 	/** The work continues on another node, so this one will not see its end. */
 	@Test
+	@Tag("full")
 	void aNodeThatStopsTellsThoseWhoWaitForAResult() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
