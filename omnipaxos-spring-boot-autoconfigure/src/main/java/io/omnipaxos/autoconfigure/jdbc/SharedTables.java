@@ -117,12 +117,8 @@ final class SharedTables {
 			throw ex;
 		}
 		catch (StorageException ex) {
-			List<String> schemas = storage.otherSchemas().stream().map(OtherSchema::name).toList();
-			throw schemas.isEmpty() ? ex : new InvalidConfigurationPropertyValueException(SCHEMA, null,
-					("must name the schema with the tables omnipaxos_*. They are in %s, and the connections don't search"
-							+ " there. To keep searching other schemas, too, add 'currentSchema=%s,public' to the URL"
-							+ " instead. %s")
-						.formatted(schemas, schemas.get(0), ex.getMessage()));
+			throw storage.otherSchemas().isEmpty() ? ex : new InvalidConfigurationPropertyValueException(SCHEMA, null,
+					"must name the schema with the tables, unless the URL does. " + ex.getMessage());
 		}
 	}
 

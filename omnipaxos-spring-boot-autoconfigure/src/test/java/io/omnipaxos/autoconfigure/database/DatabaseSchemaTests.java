@@ -62,7 +62,7 @@ class DatabaseSchemaTests {
 		runScriptIn("app");
 		assertThatThrownBy(() -> this.instances.start("omnipaxos.storage.jdbc.initialize-schema=never"))
 			.hasStackTraceContaining("spring.datasource.hikari.schema")
-			.hasStackTraceContaining("They are in [app]");
+			.hasStackTraceContaining("add 'currentSchema=app,public' to the URL");
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
 
 /**
  * A connection for shared logs, on which each statement commits on its own. It is kept
@@ -119,16 +120,32 @@ final class KeptConnection implements AutoCloseable {
 		Session open = this.session;
 		this.session = null;
 		if (open != null) {
+			String remedy = SqlFailures.isTableMissing(failure) ? remedyForMissingTable(open, failure) : null;
 			release(open, failure);
-		}
-		if (open != null && SqlFailures.isTableMissing(failure)) {
-			return new StorageException(("%s: a table is missing. Set omnipaxos.storage.jdbc.initialize-schema=always,"
-					+ " or run the script io/omnipaxos/storage/jdbc/%s of omnipaxos-storage (%s)")
-				.formatted(what, open.script(), failure.getMessage()), failure);
+			if (remedy != null) {
+				return new StorageException(
+						"%s: a table is missing. %s (%s)".formatted(what, remedy, failure.getMessage()), failure);
+			}
 		}
 		String message = "%s: %s".formatted(what, SqlFailures.reasonOf(failure));
 		return SqlFailures.isPassing(failure) ? new StorageUnavailableException(message, failure)
 				: new StorageException(message, failure);
+	}
+
+	private static String remedyForMissingTable(Session open, SQLException failure) {
+		String create = "Set omnipaxos.storage.jdbc.initialize-schema=always, or run the script"
+				+ " io/omnipaxos/storage/jdbc/%s of omnipaxos-storage".formatted(open.script());
+		try {
+			List<String> schemas = SharedSchema.others(open).stream().map(OtherSchema::name).toList();
+			return schemas.isEmpty() ? create
+					: ("The connection does not search %s, where there are such tables. To use them, add"
+							+ " 'currentSchema=%s,public' to the URL. To start empty instead: %s")
+						.formatted(schemas, schemas.get(0), create);
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+			return create;
+		}
 	}
 
 	/** The pool would otherwise return the same connection to a replica again. */
