@@ -10,7 +10,8 @@ import java.lang.annotation.Target;
  * Runs a method of a bean on one node of the cluster only: the one that has the method's
  * role, which is a lock. Calls on other nodes do nothing. While no node is known to have
  * the role, for example at the start or after its holder has crashed, calls wait for up
- * to 25 seconds.
+ * to 25 seconds. In the mode {@code database}, a crash is only noticed when the lease
+ * ends, and calls before that do nothing.
  * <p>
  * It is for {@code @Scheduled} methods, and for any others that are called through the
  * bean's proxy, as with {@code @Transactional}. The method returns nothing, or an

@@ -17,9 +17,11 @@ public interface ClusterLock extends AutoCloseable {
 
 	/**
 	 * Returns the fencing token: positive, and higher than that of every lock that was
-	 * acquired before, under any name, also after a backup was restored. A resource that
-	 * stores the highest token, and refuses lower ones, is protected from holders that
-	 * have lost their lock.
+	 * acquired before, under any name. A resource that stores the highest token, and
+	 * refuses lower ones, is protected from holders that have lost their lock.
+	 * <p>
+	 * Tokens also rise after a backup was restored, unless the clocks have gone back.
+	 * They may repeat if the database of the logs loses its latest writes in a fail-over.
 	 */
 	long token();
 
