@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.InitializingBean;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
@@ -26,13 +26,13 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(CacheSetup.class);
 
-	private final ListableBeanFactory beans;
+	private final ConfigurableListableBeanFactory beans;
 
 	private final ClusterCaches caches;
 
 	private final Environment settings;
 
-	CacheSetup(ListableBeanFactory beans, ClusterCaches caches, Environment settings) {
+	CacheSetup(ConfigurableListableBeanFactory beans, ClusterCaches caches, Environment settings) {
 		this.beans = beans;
 		this.caches = caches;
 		this.settings = settings;
@@ -69,6 +69,7 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 		this.beans.getBeanProvider(CacheAspectSupport.class).forEach(this::createAnnotatedCaches);
 		evictions.every(Duration.ofMinutes(1), this.caches::sweep);
 		warnOfUnlimitedCaches();
+		warnOfInjectedCaches();
 		warnOfSecondLevelCache();
 	}
 
@@ -78,10 +79,29 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 			return;
 		}
 		for (String bean : this.beans.getBeanDefinitionNames()) {
+			// A lazy bean has no proxy yet, and a repository's type is its interface.
 			Class<?> type = this.beans.getType(bean, false);
-			// The type of a factory's product, such as a repository, is its interface.
-			if (type != null && (type.isInterface() || Advised.class.isAssignableFrom(type))) {
-				views.createCachesOf(ClassUtils.getUserClass(type));
+			try {
+				if (type != null) {
+					views.createCachesOf(ClassUtils.getUserClass(type));
+				}
+			}
+			catch (IllegalStateException | LinkageError ex) {
+				// Spring reports this if the bean is ever created.
+				logger.debug("The cache annotations of the bean '{}' can't be read", bean, ex);
+			}
+		}
+	}
+
+	/** Only the cache that a manager returns is shared, and not the bean behind it. */
+	private void warnOfInjectedCaches() {
+		for (String bean : this.beans.getBeanNamesForType(Cache.class, false, false)) {
+			List<String> users = Stream.of(this.beans.getDependentBeans(bean))
+				.filter((user) -> !this.beans.containsBean(user) || !this.beans.isTypeMatch(user, CacheManager.class))
+				.toList();
+			if (!users.isEmpty() && ClusterCaches.isLocal(this.beans.getBean(bean, Cache.class))) {
+				logger.warn("The beans {} use the cache bean '{}' directly, so their evictions do not reach other"
+						+ " instances. Get the cache from a CacheManager instead", users, bean);
 			}
 		}
 	}

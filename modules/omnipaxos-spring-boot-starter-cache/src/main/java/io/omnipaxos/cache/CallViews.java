@@ -4,10 +4,13 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
+import io.omnipaxos.cache.CallEvictions.Eviction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
@@ -23,14 +26,23 @@ record CallViews(CacheResolver standard, NamedResolvers named, ClusterCaches sha
 
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> call) {
-		boolean loads = call.getOperation() instanceof CacheableOperation;
-		DelayedResult result = loads ? null : DelayedResult.of(call.getMethod());
+		UnaryOperator<ClusterCache> views = viewsFor(call);
 		CacheResolver resolver = this.named.resolverOf(call.getOperation(), this.standard);
 		Cache only = onlyCache(resolver, call.getOperation().getCacheNames());
 		if (only != null) {
-			return List.of(view(only, loads, result));
+			return List.of(view(only, views));
 		}
-		return resolver.resolveCaches(call).stream().map((cache) -> view(cache, loads, result)).toList();
+		return resolver.resolveCaches(call).stream().map((cache) -> view(cache, views)).toList();
+	}
+
+	private static UnaryOperator<ClusterCache> viewsFor(CacheOperationInvocationContext<?> call) {
+		if (call.getOperation() instanceof CacheableOperation) {
+			return ClusterCache::loadingView;
+		}
+		CallEvictions evictions = CallEvictions.of(call);
+		boolean early = call.getOperation() instanceof CacheEvictOperation evict && evict.isBeforeInvocation();
+		return (cache) -> cache
+			.changingView((evictions != null) ? (eviction) -> evictions.add(eviction, early) : Eviction::send);
 	}
 
 	/** Creates the caches that the annotations of a class name. */
@@ -50,14 +62,14 @@ record CallViews(CacheResolver standard, NamedResolvers named, ClusterCaches sha
 				? ((SimpleCacheResolver) resolver).getCacheManager().getCache(names.iterator().next()) : null;
 	}
 
-	private Cache view(Cache cache, boolean loads, @Nullable DelayedResult result) {
+	private Cache view(Cache cache, UnaryOperator<ClusterCache> views) {
 		ClusterCache cluster = ClusterCaches.behind(cache);
 		if (cluster != null) {
-			return cluster.view(loads, result);
+			return views.apply(cluster);
 		}
-		if (cache.getClass() == TransactionAwareCacheDecorator.class) {
+		if (cache.getClass() == TransactionAwareCacheDecorator.class || cache instanceof PassingDecorator) {
 			return new TransactionAwareCacheDecorator(
-					view(((TransactionAwareCacheDecorator) cache).getTargetCache(), loads, result));
+					view(((TransactionAwareCacheDecorator) cache).getTargetCache(), views));
 		}
 		this.shared.warnIfLocal(cache);
 		return cache;

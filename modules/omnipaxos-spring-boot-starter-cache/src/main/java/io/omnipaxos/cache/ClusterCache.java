@@ -8,6 +8,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.omnipaxos.cache.CallEvictions.Eviction;
+import io.omnipaxos.cache.Misses.Miss;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,8 +21,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
  * A cache whose evictions hold on all instances. {@link #put} serves both a miss and an
- * update, so each annotated call gets a {@linkplain #view view} that knows which it is,
- * and when the call began.
+ * update, so each annotated call gets a view that knows which it is, and when the call
+ * began.
  */
 final class ClusterCache extends AbstractValueAdaptingCache {
 
@@ -58,13 +60,14 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 		this.call = call;
 	}
 
-	/**
-	 * Returns this cache for a call that begins now.
-	 * @param loads whether it puts what it has loaded after a miss
-	 * @param result delays the result of the call, if evictions must not block its thread
-	 */
-	ClusterCache view(boolean loads, @Nullable DelayedResult result) {
-		return new ClusterCache(this, new Call(this.freshness.stamp(), loads, result));
+	/** Returns this cache for a call that begins now, and puts what it has loaded. */
+	ClusterCache loadingView() {
+		return new ClusterCache(this, new Call(this.freshness.stamp(), true, Eviction::send));
+	}
+
+	/** Returns this cache for a call that begins now, and updates or evicts. */
+	ClusterCache changingView(Consumer<Eviction> sender) {
+		return new ClusterCache(this, new Call(EarlierReads.stamp(this.freshness), false, sender));
 	}
 
 	StampedValues values() {
@@ -155,7 +158,8 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	}
 
 	@Nullable Object storeIfAbsent(Object key, Object stored) {
-		return this.values.putIfAbsent(key, stored, Misses.remove(this.values, key).orElseGet(this.freshness::stamp));
+		Miss miss = Misses.remove(this.values, key);
+		return this.values.putIfAbsent(key, stored, (miss != null) ? miss.stamp() : this.freshness.stamp());
 	}
 
 	@Override
@@ -165,15 +169,27 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 			this.values.put(key, stored, this.call.began);
 		}
 		else if (this.call != null) {
-			update(key, stored);
+			update(key, stored, this.call.began);
 		}
 		else if (isUnknownCall()) {
 			warnOfUnknownCall();
 			evict(key);
 		}
 		else {
-			Misses.remove(this.values, key)
-				.ifPresentOrElse((began) -> this.values.put(key, stored, began), () -> update(key, stored));
+			putByHand(key, stored);
+		}
+	}
+
+	private void putByHand(Object key, Object stored) {
+		Miss miss = Misses.remove(this.values, key);
+		if (miss == null) {
+			update(key, stored);
+		}
+		else if (miss.isAnsweredByALoad()) {
+			this.values.put(key, stored, miss.stamp());
+		}
+		else {
+			update(key, stored, miss.stamp());
 		}
 	}
 
@@ -201,9 +217,12 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 		}
 	}
 
-	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
 	void update(Object key, Object stored) {
-		long began = (this.call != null) ? this.call.began : this.freshness.stamp();
+		update(key, stored, EarlierReads.stamp(this.freshness));
+	}
+
+	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
+	private void update(Object key, Object stored, long began) {
 		int slot = Slots.ofKey(this.name, key);
 		this.values.outdate(key);
 		evictEverywhere(slot, (index) -> {
@@ -212,6 +231,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 				this.values.put(key, stored, index + 1);
 			}
 		}, (errors, ex) -> errors.handleCachePutError(ex, this, key, fromStoreValue(stored)));
+		this.values.putInTransaction(key, stored, began);
 	}
 
 	@Override
@@ -241,7 +261,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	}
 
 	/**
-	 * Evicts a slot at once, or when the current transaction has completed.
+	 * Evicts a slot at once, or when the current transaction or annotated call has ended.
 	 * @param update gets the index of the eviction, unless it is rolled back or overtaken
 	 * @param failed reports a failure that can't be thrown to Spring's interceptor
 	 */
@@ -251,11 +271,11 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 		if (TransactionEvictions.isInTransaction()) {
 			TransactionEvictions.add(cluster, slot, update);
 		}
-		else if (this.call != null && this.call.result != null) {
-			this.call.result.waitFor(cluster.startOneOfSeveral(slot).thenAccept(update), failed);
+		else if (this.call != null) {
+			this.call.sender.accept(new Eviction(cluster, slot, update, failed));
 		}
 		else {
-			update.accept(cluster.evictOneOfSeveral(slot));
+			new Eviction(cluster, slot, update, failed).send();
 		}
 	}
 
@@ -263,14 +283,14 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
 		private final boolean loads;
 
-		private final @Nullable DelayedResult result;
+		private final Consumer<Eviction> sender;
 
 		private volatile long began;
 
-		Call(long began, boolean loads, @Nullable DelayedResult result) {
+		Call(long began, boolean loads, Consumer<Eviction> sender) {
 			this.began = began;
 			this.loads = loads;
-			this.result = result;
+			this.sender = sender;
 		}
 
 	}

@@ -100,7 +100,8 @@ final class ClusterCaches {
 	Cache share(Cache cache) {
 		Class<?> type = cache.getClass();
 		if (type == TransactionAwareCacheDecorator.class) {
-			return new TransactionAwareCacheDecorator(share(((TransactionAwareCacheDecorator) cache).getTargetCache()));
+			Cache target = share(((TransactionAwareCacheDecorator) cache).getTargetCache());
+			return (behind(target) != null) ? new PassingDecorator(target) : new TransactionAwareCacheDecorator(target);
 		}
 		if (type == CaffeineCache.class && cache instanceof CaffeineCache caffeine
 				&& !(cache.getNativeCache() instanceof LoadingCache)) {
@@ -122,11 +123,16 @@ final class ClusterCaches {
 		return new ClusterCache(cache.getName(), local, cache.isAllowNullValues(), this.freshness, this.evictions);
 	}
 
-	void warnIfLocal(Cache cache) {
+	/** Returns whether the evictions of a cache are known to stay in this instance. */
+	static boolean isLocal(Cache cache) {
 		boolean local = cache instanceof CaffeineCache || cache instanceof ConcurrentMapCache
 				|| (cache instanceof JCacheCache
 						&& NoLocalJCacheCondition.isLocal(cache.getNativeCache().getClass().getName()));
-		if (local && behind(cache) == null && this.reported.add(cache.getName())) {
+		return local && behind(cache) == null;
+	}
+
+	void warnIfLocal(Cache cache) {
+		if (isLocal(cache) && this.reported.add(cache.getName())) {
 			logger
 				.warn("Evictions of the cache '{}' do not reach other instances. For that, it must be a plain cache of"
 						+ " a manager bean, without a loader. See docs/guides/caches.md", cache.getName());

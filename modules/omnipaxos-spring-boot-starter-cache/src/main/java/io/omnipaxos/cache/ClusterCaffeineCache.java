@@ -26,7 +26,8 @@ final class ClusterCaffeineCache extends CaffeineCache {
 	private final ClusterCache cluster;
 
 	ClusterCaffeineCache(ClusterCache cluster, Cache<Object, Object> local) {
-		super(cluster.getName(), new Native(new ClusterMap(cluster), local), cluster.isAllowNullValues());
+		super(cluster.getName(), new NoAsyncCache(new Native(new ClusterMap(cluster), local)),
+				cluster.isAllowNullValues());
 		this.cluster = cluster;
 	}
 
@@ -91,7 +92,7 @@ final class ClusterCaffeineCache extends CaffeineCache {
 
 		@Override
 		public Map<Object, Object> getAll(Iterable<?> keys, Function<? super Set<?>, ? extends Map<?, ?>> loader) {
-			ClusterCache loading = this.map.cache().view(true, null);
+			ClusterCache loading = this.map.cache().loadingView();
 			Map<Object, Object> found = new LinkedHashMap<>();
 			Set<Object> missing = new LinkedHashSet<>();
 			for (Object key : keys) {

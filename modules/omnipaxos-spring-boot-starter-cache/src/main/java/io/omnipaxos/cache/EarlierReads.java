@@ -1,6 +1,8 @@
 package io.omnipaxos.cache;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -9,6 +11,7 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -38,6 +41,23 @@ record EarlierReads(Freshness freshness) implements TransactionExecutionListener
 				? Math.min(stamp, request.stamp()) : stamp;
 	}
 
+	/** A request that holds no entities yet can only read them from now on. */
+	static void advance(Freshness freshness) {
+		Start request = REQUEST.get();
+		if (request != null && request.freshness() == freshness && !PersistenceContexts.holdEntities()) {
+			REQUEST.set(new Start(freshness, freshness.stamp()));
+		}
+	}
+
+	/** Listens to a manager, once. Its own collection of listeners may be immutable. */
+	void listenTo(ConfigurableTransactionManager manager) {
+		List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+		if (!listeners.contains(this)) {
+			listeners.add(this);
+			manager.setTransactionExecutionListeners(listeners);
+		}
+	}
+
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 		if (failure == null && TransactionSynchronizationManager.isSynchronizationActive()) {
@@ -50,7 +70,7 @@ record EarlierReads(Freshness freshness) implements TransactionExecutionListener
 	@Override
 	public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
 		if (!transaction.isReadOnly()) {
-			Misses.clear();
+			Misses.committed();
 		}
 	}
 

@@ -122,16 +122,15 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	/**
 	 * Same as above, for a caller that gets the exception. That makes it skip its further
-	 * evictions, as Spring does with the other caches of a method, so any value may be
-	 * old.
+	 * evictions, so any value may be old.
 	 */
-	long evictOneOfSeveral(int slot) {
-		return evict(List.of(slot), List.of(Slots.ALL));
+	long evictForCaller(List<Integer> slots) {
+		return evict(slots, List.of(Slots.ALL));
 	}
 
 	/** Same as above, without blocking. Completes on a thread that callbacks may use. */
-	CompletableFuture<Long> startOneOfSeveral(int slot) {
-		return start(List.of(slot), List.of(Slots.ALL)).whenCompleteAsync((index, failure) -> {
+	CompletableFuture<Long> startForCaller(List<Integer> slots) {
+		return start(slots, List.of(Slots.ALL)).whenCompleteAsync((index, failure) -> {
 		});
 	}
 
@@ -139,7 +138,9 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		CompletableFuture<Long> eviction = start(slots, afterFailure);
 		PersistenceContexts.releaseConnections();
 		try {
-			return eviction.get();
+			long index = eviction.get();
+			EarlierReads.advance(this.freshness);
+			return index;
 		}
 		catch (ExecutionException ex) {
 			Throwable failure = Objects.requireNonNull(ex.getCause());

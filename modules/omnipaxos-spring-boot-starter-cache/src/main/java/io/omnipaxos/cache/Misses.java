@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalLong;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -34,21 +35,20 @@ final class Misses {
 		}
 		Missed missed = new Missed(cache, key);
 		recent.remove(missed);
-		recent.put(missed, new Miss(stamp, System.nanoTime()));
+		recent.put(missed, new Miss(stamp, System.nanoTime(), false));
 	}
 
-	/**
-	 * Returns the stamp of the miss that a put answers. In a transaction that may write,
-	 * the put may as well hold a change.
-	 */
-	static OptionalLong remove(StampedValues cache, Object key) {
-		Miss miss = RECENT.get().remove(new Missed(cache, key));
-		boolean mayWrite = TransactionEvictions.isInTransaction()
-				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-		return (miss == null || miss.isOld() || mayWrite) ? OptionalLong.empty() : OptionalLong.of(miss.stamp());
+	/** Returns the miss that a put answers. */
+	static @Nullable Miss remove(StampedValues cache, Object key) {
+		return RECENT.get().remove(new Missed(cache, key));
 	}
 
-	/** Forgets the misses of a request that has ended, or that precede a commit. */
+	/** Notes that the thread has committed a transaction that may have written. */
+	static void committed() {
+		RECENT.get().replaceAll((missed, miss) -> new Miss(miss.stamp(), miss.nanos(), true));
+	}
+
+	/** Forgets the misses of a request that has ended. */
 	static void clear() {
 		RECENT.remove();
 	}
@@ -56,7 +56,14 @@ final class Misses {
 	private record Missed(StampedValues cache, Object key) {
 	}
 
-	private record Miss(long stamp, long nanos) {
+	record Miss(long stamp, long nanos, boolean precedesACommit) {
+
+		/** In or after a transaction that may write, a put may as well hold a change. */
+		boolean isAnsweredByALoad() {
+			boolean mayWrite = TransactionEvictions.isInTransaction()
+					&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+			return !isOld() && !this.precedesACommit && !mayWrite;
+		}
 
 		boolean isOld() {
 			return System.nanoTime() - this.nanos > KEPT.toNanos();

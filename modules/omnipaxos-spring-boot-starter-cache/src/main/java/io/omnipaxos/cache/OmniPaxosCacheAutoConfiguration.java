@@ -11,12 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.Advisor;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -42,7 +42,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
-import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.core.env.Environment;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
@@ -51,6 +53,10 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
  * each instance. Once an eviction has returned, no instance serves a value that it began
  * to load before. That holds for the application's own {@link CacheManager} on Caffeine,
  * maps or Ehcache. If it has none, there is one on Caffeine.
+ * <p>
+ * A cache class of the application that wraps such a cache hides whether a value was
+ * loaded or changed. Behind it, annotations keep values only with {@code sync = true},
+ * and the first other put logs a warning.
  *
  * @since 0.1.0
  */
@@ -134,24 +140,36 @@ public final class OmniPaxosCacheAutoConfiguration {
 
 		@Bean
 		@Lazy(false)
-		CacheSetup omniPaxosCacheViews(ApplicationContext context, ClusterCaches caches) {
-			return new CacheSetup(context, caches, context.getEnvironment());
+		CacheSetup omniPaxosCacheViews(ConfigurableListableBeanFactory beans, ClusterCaches caches,
+				Environment settings) {
+			return new CacheSetup(beans, caches, settings);
 		}
 
+		/** Spring Boot would give a listener bean only to the manager that it creates. */
 		@Bean
-		TransactionExecutionListener omniPaxosCacheTransactionListener(Freshness freshness) {
-			return new EarlierReads(freshness);
+		static BeanPostProcessor omniPaxosCacheTransactionManagers(ObjectProvider<Freshness> freshness) {
+			return new BeanPostProcessor() {
+
+				@Override
+				public Object postProcessAfterInitialization(Object bean, String name) {
+					if (bean instanceof PlatformTransactionManager
+							&& bean instanceof ConfigurableTransactionManager manager) {
+						new EarlierReads(freshness.getObject()).listenTo(manager);
+					}
+					return bean;
+				}
+
+			};
 		}
 
 		@Bean
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 		@ConditionalOnBean(BeanFactoryCacheOperationSourceAdvisor.class)
-		static Advisor omniPaxosDelayedResultAdvisor(ObjectProvider<CacheAspectSupport> aspects) {
-			DefaultPointcutAdvisor advisor = DelayedResult.advisor(new AnnotationCacheOperationSource(false),
+		static Advisor omniPaxosCallEvictionsAdvisor(ObjectProvider<BeanFactoryCacheOperationSourceAdvisor> advisors,
+				ObjectProvider<CacheAspectSupport> aspects) {
+			return CallEvictions.advisor(new AnnotationCacheOperationSource(false),
+					() -> advisors.stream().mapToInt(Ordered::getOrder).min().orElse(Ordered.LOWEST_PRECEDENCE),
 					() -> aspects.stream().findFirst().orElseThrow().getErrorHandler());
-			// Only the advisor that exposes the invocation comes before it.
-			advisor.setOrder(Ordered.HIGHEST_PRECEDENCE + 2);
-			return advisor;
 		}
 
 		@Bean

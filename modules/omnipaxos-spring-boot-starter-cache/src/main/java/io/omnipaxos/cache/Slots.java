@@ -67,6 +67,10 @@ final class Slots {
 		return (1 << KEY_BITS) + spread(hash(cache), CACHE_BITS);
 	}
 
+	static boolean isOfCache(int slot) {
+		return slot >= (1 << KEY_BITS);
+	}
+
 	private static int spread(long hash, int bits) {
 		return (int) ((hash * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - bits));
 	}

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.omnipaxos.cache.TransactionEvictions.Uncommitted;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,11 +44,19 @@ final class StampedValues {
 		this.freshness = freshness;
 	}
 
+	int cacheSlot() {
+		return this.cacheSlot;
+	}
+
 	/** Returns a value that may be served, and counts a hit or a miss. */
 	@Nullable Object get(Object key) {
 		Stamp stamp = this.stamps.get(key);
 		if (stamp != null && mayServe(stamp)) {
 			return this.local.get(key);
+		}
+		Object uncommitted = uncommitted(key);
+		if (uncommitted != null) {
+			return uncommitted;
 		}
 		if (stamp != null && !isFresh(stamp)) {
 			removeIfUnused(stamp);
@@ -62,7 +71,14 @@ final class StampedValues {
 	/** Same as above, without counting. */
 	@Nullable Object peek(Object key) {
 		Stamp stamp = this.stamps.get(key);
-		return (stamp != null && mayServe(stamp)) ? this.local.peek(key) : null;
+		return (stamp != null && mayServe(stamp)) ? this.local.peek(key) : uncommitted(key);
+	}
+
+	private @Nullable Object uncommitted(Object key) {
+		Map<Integer, Uncommitted> kept = TransactionEvictions.kept(this.freshness);
+		Uncommitted found = kept.isEmpty() ? null : kept.get(Slots.ofKey(this.name, key));
+		return (found != null && found.cache() == this && found.key().equals(key) && this.freshness.hasLease()
+				&& isFresh(stamp(key, found.began()))) ? found.value() : null;
 	}
 
 	/** Returns the keys that may have a value. */
@@ -100,9 +116,13 @@ final class StampedValues {
 	private CompletableFuture<@Nullable Object> loadAndStore(Stamp stamp,
 			Supplier<CompletableFuture<@Nullable Object>> loader) {
 		boolean hidden = isHidden(stamp);
+		Thread caller = Thread.currentThread();
 		return loader.get().thenApply((value) -> {
 			if (value != null && !hidden) {
 				store(stamp, value);
+			}
+			else if (value != null && caller.equals(Thread.currentThread())) {
+				putInTransaction(stamp.key(), value, stamp.began());
 			}
 			return value;
 		});
@@ -111,6 +131,12 @@ final class StampedValues {
 	/** Stores a value, unless an eviction has overtaken it. */
 	void put(Object key, Object value, long began) {
 		store(stamp(key, began), value);
+	}
+
+	/** Stores a value for the current transaction alone, if that has evicted the key. */
+	void putInTransaction(Object key, Object value, long began) {
+		TransactionEvictions.keep(this.freshness, Slots.ofKey(this.name, key),
+				new Uncommitted(this, key, value, began));
 	}
 
 	/** Returns the value that may be served, or else stores this one. */
@@ -123,8 +149,12 @@ final class StampedValues {
 	}
 
 	private void store(Stamp stamp, Object value) {
+		if (isHidden(stamp)) {
+			putInTransaction(stamp.key(), value, stamp.began());
+			return;
+		}
 		synchronized (this) {
-			if (!isFresh(stamp) || isHidden(stamp)) {
+			if (!isFresh(stamp)) {
 				return;
 			}
 			Stamp old = this.stamps.get(stamp.key());

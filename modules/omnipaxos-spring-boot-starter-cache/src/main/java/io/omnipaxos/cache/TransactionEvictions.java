@@ -38,6 +38,9 @@ final class TransactionEvictions implements TransactionSynchronization {
 	/** For each slot, what stores its new value, given the index of the eviction. */
 	private final Map<Integer, Consumer<Long>> updates = new HashMap<>();
 
+	/** For each slot, the value that only this transaction sees. */
+	private final Map<Integer, Uncommitted> values = new HashMap<>();
+
 	private boolean mayWaitLater;
 
 	private TransactionEvictions(Evictions evictions) {
@@ -62,6 +65,10 @@ final class TransactionEvictions implements TransactionSynchronization {
 		}
 		current.slots.add(slot);
 		current.updates.put(slot, update);
+		current.values.remove(slot);
+		if (Slots.isOfCache(slot)) {
+			current.values.values().removeIf((value) -> value.cache().cacheSlot() == slot);
+		}
 	}
 
 	/**
@@ -69,12 +76,26 @@ final class TransactionEvictions implements TransactionSynchronization {
 	 * must see its own changes, and the other threads must not.
 	 */
 	static boolean hasEvicted(Freshness freshness, int keySlot, int cacheSlot) {
-		TransactionEvictions current = (OPEN.get() > 0) ? current(freshness) : null;
+		TransactionEvictions current = current(freshness);
 		return current != null && (current.slots.contains(keySlot) || current.slots.contains(cacheSlot));
 	}
 
+	/** Keeps a value for the current transaction, if that has evicted its key. */
+	static void keep(Freshness freshness, int slot, Uncommitted value) {
+		TransactionEvictions current = current(freshness);
+		if (current != null && hasEvicted(freshness, slot, value.cache().cacheSlot())) {
+			current.values.put(slot, value);
+		}
+	}
+
+	/** Returns the values that only the current transaction sees, by their slots. */
+	static Map<Integer, Uncommitted> kept(Freshness freshness) {
+		TransactionEvictions current = current(freshness);
+		return (current != null) ? current.values : Map.of();
+	}
+
 	private static @Nullable TransactionEvictions current(Freshness freshness) {
-		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+		if (OPEN.get() > 0 && TransactionSynchronizationManager.isSynchronizationActive()) {
 			for (TransactionSynchronization any : TransactionSynchronizationManager.getSynchronizations()) {
 				if (any instanceof TransactionEvictions found && found.evictions.freshness() == freshness) {
 					return found;
@@ -93,6 +114,7 @@ final class TransactionEvictions implements TransactionSynchronization {
 	@Override
 	public void savepointRollback(Object savepoint) {
 		this.updates.clear();
+		this.values.clear();
 	}
 
 	@Override
@@ -131,6 +153,9 @@ final class TransactionEvictions implements TransactionSynchronization {
 			logger.warn("A transaction has completed, and other instances may still serve old values. {}",
 					ex.getMessage());
 		}
+	}
+
+	record Uncommitted(StampedValues cache, Object key, Object value, long began) {
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
@@ -23,6 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
@@ -61,6 +63,55 @@ class ClusterCacheTests {
 		at(1).evict(this.key);
 		assertThat(List.of(get(1, "new"), get(2, "new"), get(3, "new"))).containsOnly("new");
 		withLease(() -> assertThat(cached(2, "other")).isEqualTo("kept"));
+	}
+
+	@Test
+	void evictionsOfOneCallTakeEffectTogether() {
+		Freshness there = this.cluster.bean(2, Freshness.class);
+		for (Runnable call : List.<Runnable>of(() -> at(1).evictFromTwo(this.key),
+				() -> at(1).evictFromTwoLater(this.key).block())) {
+			long before = there.stamp();
+			call.run();
+			await().until(() -> !there.isFresh(Slots.ofKey("prices", this.key), before));
+			assertThat(LongStream.rangeClosed(before, there.stamp()))
+				.allMatch((stamp) -> there.isFresh(Slots.ofKey("offers", this.key), stamp) == there
+					.isFresh(Slots.ofKey("prices", this.key), stamp));
+		}
+	}
+
+	@Test
+	void evictionBeforeTheInvocationHoldsWhenTheMethodRuns() {
+		assertThat(at(1).<String>evictBefore(this.key, () -> get(2, "new"))).isEqualTo("new");
+	}
+
+	@Test
+	void overtakenPutAfterAMissInATransactionIsNotKept() {
+		at(1).evict(this.key);
+		this.transactions.executeWithoutResult((transaction) -> {
+			assertThat(cache(1).get(this.key)).isNull();
+			CompletableFuture.runAsync(() -> at(2).evict(this.key), THREADS).join();
+			cache(1).put(this.key, "old");
+		});
+		assertThat(get(1, "new")).isEqualTo("new");
+	}
+
+	@Test
+	void transactionAloneReadsWhatItHasPutOrLoadedUntilItEvicts() {
+		withLease(() -> this.transactions.executeWithoutResult((transaction) -> {
+			cache(1).put(this.key, "put");
+			assertThat(cached(1, this.key)).isEqualTo("put");
+			assertThat(CompletableFuture.supplyAsync(() -> get(1, "old"), THREADS).join()).isEqualTo("old");
+			at(1).clear();
+			assertThat(List.of(get(1, "loaded"), get(1, "again"))).containsOnly("loaded");
+			at(1).evict(this.key);
+			assertThat(cache(1).get(this.key)).isNull();
+			transaction.setRollbackOnly();
+		}));
+	}
+
+	@Test
+	void asyncCacheNamesWhatToUseInstead() {
+		assertThatThrownBy(() -> cache(1).getAsyncCache().asMap()).hasMessageContaining("Use Cache.retrieve");
 	}
 
 	@Test

@@ -23,6 +23,8 @@ import jakarta.servlet.ServletException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -32,7 +34,6 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
-import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -122,8 +123,44 @@ class DatabaseTests {
 		assertThat(this.prices.<String>get("snapshot", () -> "new")).isEqualTo("new");
 	}
 
-	private void loadAfterAnEviction(String key) {
+	@Test
+	void entityThatARequestHasLoadedBeforeAnEvictionIsNotPut() {
+		inRequest((entities) -> {
+			entities.merge(new Item());
+			evictOnAnotherThread("refreshed");
+			this.prices.put("refreshed", () -> "old");
+		});
+		assertThat(this.prices.<String>get("refreshed", () -> "new")).isEqualTo("new");
+	}
+
+	@Test
+	void requestThatClearsAndThenReadsKeepsWhatItPuts() {
+		Cache cache = bean(CacheManager.class).getCache("prices");
+		await().untilAsserted(() -> inRequest((entities) -> {
+			cache.clear();
+			entities.merge(new Item());
+			cache.put("reloaded", "new");
+			assertThat(cache.get("reloaded", String.class)).isEqualTo("new");
+		}));
+	}
+
+	@Test
+	void putAfterAMissAndACommitEvictsElsewhereAndIsNotKeptIfOvertaken() {
+		Cache cache = bean(CacheManager.class).getCache("prices");
+		Prices other = this.cluster.bean(2, Prices.class);
+		assertThat(cache.get("saved")).isNull();
+		bean(Saves.class).withJdbc(() -> evictOnAnotherThread("saved"));
+		other.get("saved", () -> "old");
+		cache.put("saved", "overtaken");
+		assertThat(List.of(this.prices.get("saved", () -> "new"), other.get("saved", () -> "new"))).containsOnly("new");
+	}
+
+	private void evictOnAnotherThread(String key) {
 		CompletableFuture.runAsync(() -> this.prices.evict(key), (task) -> new Thread(task).start()).join();
+	}
+
+	private void loadAfterAnEviction(String key) {
+		evictOnAnotherThread(key);
 		this.prices.get(key, () -> "old");
 		this.prices.getOnce(key, () -> "old");
 	}
@@ -177,10 +214,8 @@ class DatabaseTests {
 		}
 
 		@Bean
-		JdbcTransactionManager jdbc(DataSource pool, TransactionExecutionListener listener) {
-			JdbcTransactionManager manager = new JdbcTransactionManager(pool);
-			manager.addListener(listener);
-			return manager;
+		JdbcTransactionManager jdbc(DataSource pool) {
+			return new JdbcTransactionManager(pool);
 		}
 
 		@Bean

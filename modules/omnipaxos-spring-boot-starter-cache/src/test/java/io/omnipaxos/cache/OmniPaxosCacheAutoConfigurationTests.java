@@ -1,6 +1,7 @@
 package io.omnipaxos.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 
@@ -13,19 +14,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.aop.framework.ProxyFactoryBean;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.jcache.JCacheCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -78,6 +87,28 @@ class OmniPaxosCacheAutoConfigurationTests {
 	}
 
 	@Test
+	void cachesOfLazyBeansAndOfRepositoriesExistAtTheStart() {
+		this.runner
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.withBean("lazyRepository", Books.class)
+			.withBean("repository", ProxyFactoryBean.class, () -> {
+				ProxyFactoryBean factory = new ProxyFactoryBean();
+				factory.setInterfaces(AuthorRepository.class);
+				factory.setTarget((AuthorRepository) () -> "author");
+				return factory;
+			}, (definition) -> definition.setLazyInit(false))
+			.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames()).containsOnly("offers",
+					"prices", "books", "authors"));
+	}
+
+	@Test
+	void cacheBeanThatIsUsedWithoutItsManagerIsNamed(CapturedOutput output) {
+		this.runner.withUserConfiguration(CacheBean.class)
+			.run((context) -> assertThat(output).contains("The beans [user] use the cache bean 'kept' directly"));
+	}
+
+	@Test
 	void expiryForRedisIsTakenOverAndOtherSettingsAreNamed(CapturedOutput output) {
 		this.runner.withPropertyValues("spring.cache.redis.time-to-live=7s", "spring.cache.ehcache.config=ehcache.xml")
 			.run((context) -> assertThat(prices(context).getNativeCache().policy().expireAfterWrite())
@@ -115,6 +146,55 @@ class OmniPaxosCacheAutoConfigurationTests {
 	void cacheLoaderIsRefusedAtTheStart() {
 		this.runner.withBean(CacheLoader.class, () -> (key) -> key)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("can't have a CacheLoader"));
+	}
+
+	interface AuthorRepository {
+
+		@Cacheable("authors")
+		String find();
+
+	}
+
+	interface BookRepository {
+
+		@Cacheable("books")
+		String find();
+
+	}
+
+	static class Books implements FactoryBean<BookRepository> {
+
+		@Override
+		public BookRepository getObject() {
+			return () -> "book";
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return BookRepository.class;
+		}
+
+	}
+
+	static class CacheBean {
+
+		@Bean
+		Cache kept() {
+			return new ConcurrentMapCache("prices");
+		}
+
+		@Bean
+		CacheManager cacheManager(Cache kept) {
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(kept));
+			return manager;
+		}
+
+		@Bean
+		Runnable user(Cache kept) {
+			return kept::clear;
+		}
+
 	}
 
 	@EnableAutoConfiguration

@@ -57,6 +57,15 @@ class OwnManagersTests {
 			.hasValueSatisfying((size) -> assertThat(size.isWeighted()).isTrue());
 	}
 
+	@Test
+	void transactionAwareManagerKeepsAPutByHand(TestCluster cluster) {
+		Cache cache = cluster.bean(1, Managers.class).cache("transactional");
+		await().untilAsserted(() -> {
+			Shop.transactions().executeWithoutResult((transaction) -> cache.put("by hand", "kept"));
+			assertThat(cache.get("by hand", String.class)).isEqualTo("kept");
+		});
+	}
+
 	record Managers(Map<String, CacheManager> byName) {
 
 		Cache cache(String manager) {

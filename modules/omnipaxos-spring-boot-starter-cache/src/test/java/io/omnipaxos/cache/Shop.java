@@ -126,6 +126,16 @@ class Shop {
 		public void evictFromTwo(Object key) {
 		}
 
+		@CacheEvict(cacheNames = { "offers", "prices" }, key = "#p0")
+		public Mono<String> evictFromTwoLater(Object key) {
+			return Mono.just("saved");
+		}
+
+		@CacheEvict(cacheNames = "prices", key = "#p0", beforeInvocation = true)
+		public <T> T evictBefore(Object key, Supplier<T> method) {
+			return method.get();
+		}
+
 		@CacheEvict(cacheNames = "prices", allEntries = true)
 		public void clear() {
 		}
