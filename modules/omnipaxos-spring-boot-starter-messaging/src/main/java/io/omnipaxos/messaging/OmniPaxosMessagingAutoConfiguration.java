@@ -34,6 +34,9 @@ import org.springframework.messaging.support.AbstractSubscribableChannel;
  * {@link EnableAutoConfiguration Auto-configuration} that passes the messages of the
  * simple STOMP broker, its users, and each {@link ClusterEvent}, to the other instances.
  * An application with a broker relay keeps that.
+ * <p>
+ * An instance that has just started with a slow clock may pass on messages from before
+ * its start, so a browser that has reconnected to it may get them again.
  *
  * @since 0.1.0
  */

@@ -1,5 +1,6 @@
 package io.omnipaxos.session;
 
+import java.io.NotSerializableException;
 import java.io.ObjectStreamException;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -69,9 +70,15 @@ final class AttributeCodec {
 		}
 		catch (RuntimeException ex) {
 			// Its message would quote the value.
-			throw new IllegalArgumentException("The session attribute '%s', a %s, can't be serialized: %s"
-				.formatted(name, value.getClass().getName(), NestedExceptionUtils.getMostSpecificCause(ex)));
+			throw new UnserializableAttributeException("The session attribute '%s', a %s, can't be serialized: %s"
+				.formatted(name, value.getClass().getName(), explain(NestedExceptionUtils.getMostSpecificCause(ex))));
 		}
+	}
+
+	private static String explain(Throwable cause) {
+		return (cause instanceof NotSerializableException)
+				? cause.getMessage() + " must implement Serializable, or the field that refers to it must be transient"
+				: cause.toString();
 	}
 
 	/**

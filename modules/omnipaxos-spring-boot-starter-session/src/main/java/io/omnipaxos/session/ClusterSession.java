@@ -58,6 +58,8 @@ final class ClusterSession implements Session {
 
 	private boolean timeoutChanged;
 
+	private boolean discarded;
+
 	ClusterSession(MapSession session, @Nullable String storedId, Map<String, byte[]> found, AttributeCodec codec,
 			Set<String> beans, Accesses accesses) {
 		this.session = session;
@@ -73,8 +75,20 @@ final class ClusterSession implements Session {
 		return this.storedId;
 	}
 
+	/** Ends a session before its first save. Returns whether this call has ended it. */
+	synchronized boolean discard() {
+		if (this.storedId != null || this.discarded) {
+			return false;
+		}
+		this.discarded = true;
+		return true;
+	}
+
 	/** Returns {@code null} if there is nothing to save. */
 	synchronized @Nullable Changes changes() {
+		if (this.discarded) {
+			return null;
+		}
 		Map<String, byte[]> set = changedInPlace();
 		Map<String, String> expected = new TreeMap<>();
 		// Reading an object may fill a field. That must not replace a newer value.

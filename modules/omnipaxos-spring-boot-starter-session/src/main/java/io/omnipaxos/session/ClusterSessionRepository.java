@@ -71,6 +71,16 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		return RequestFilter.found().computeIfAbsent(id, (same) -> readAfterFile(id).or(() -> read(id))).orElse(null);
 	}
 
+	/**
+	 * Also finds a session whose ID was replaced, so the ID must not be from a browser.
+	 */
+	@Nullable ClusterSession findByAnyId(String id) {
+		return this.table.read((sessions) -> Optional.ofNullable(sessions.getByAnyId(id)))
+			.filter((stored) -> !hasExpired(stored))
+			.map((stored) -> open(stored.ids().newest(), stored))
+			.orElse(null);
+	}
+
 	/** Once a static file has been sent, the session no longer decides on access. */
 	private Optional<ClusterSession> readAfterFile(String id) {
 		if (!RequestFilter.servedFile().get()) {
@@ -166,6 +176,9 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 			if (storedId != null) {
 				RequestFilter.found().put(storedId, Optional.empty());
 			}
+			if (outcome == Outcome.SAVED && storedId != null && !storedId.equals(session.getId())) {
+				this.events.retired(storedId, session.getId());
+			}
 			// Also if it has ended: otherwise Spring Session may send its ID again.
 			RequestFilter.found().put(session.getId(), Optional.of(session));
 		}
@@ -185,7 +198,18 @@ final class ClusterSessionRepository implements FindByIndexNameSessionRepository
 		String storedId = known.map(ClusterSession::storedId).orElse(id);
 		boolean existed = this.table.submit(new Delete(storedId));
 		found.put(storedId, Optional.empty());
-		known.filter((session) -> !existed && session.storedId() == null).ifPresent(this.events::endedUnsaved);
+		this.events.retired(storedId, null);
+		known.filter((session) -> !existed && session.discard()).ifPresent(this.events::endedUnsaved);
+	}
+
+	/** Ends a session from any thread, also if its request has not saved it yet. */
+	void end(Session session) {
+		if (session instanceof ClusterSession created && created.discard()) {
+			this.events.endedUnsaved(created);
+		}
+		else {
+			deleteById(session.getId());
+		}
 	}
 
 	@Override

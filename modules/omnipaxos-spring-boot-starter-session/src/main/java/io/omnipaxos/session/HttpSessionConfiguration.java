@@ -3,6 +3,8 @@ package io.omnipaxos.session;
 import java.util.List;
 import java.util.stream.Stream;
 
+import jakarta.servlet.ServletContext;
+import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
 
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -11,12 +13,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.session.config.annotation.web.http.SpringHttpSessionConfiguration;
 import org.springframework.session.events.AbstractSessionEvent;
+import org.springframework.session.events.SessionCreatedEvent;
+import org.springframework.session.events.SessionDestroyedEvent;
 import org.springframework.session.web.http.SessionEventHttpSessionListenerAdapter;
 
 /**
- * Spring Session's configuration, with two differences for {@link HttpSessionListener}s.
- * Those in a registration bean are called, too. And they see one end of a session, even
- * if logins have changed its ID.
+ * Spring Session's configuration, with three differences for
+ * {@link HttpSessionListener}s. Those in a registration bean are called, too. They see
+ * one end of a session, even if logins have changed its ID. And they get a
+ * {@link ListenerSession}.
  */
 @Configuration(proxyBeanMethods = false)
 class HttpSessionConfiguration extends SpringHttpSessionConfiguration {
@@ -30,16 +35,34 @@ class HttpSessionConfiguration extends SpringHttpSessionConfiguration {
 	@Bean
 	@Override
 	public SessionEventHttpSessionListenerAdapter sessionEventHttpSessionListenerAdapter() {
-		return new SessionEventHttpSessionListenerAdapter(listeners()) {
+		List<HttpSessionListener> listeners = listeners();
+		return new SessionEventHttpSessionListenerAdapter(listeners) {
 
 			@Override
 			public void onApplicationEvent(AbstractSessionEvent event) {
-				if (event.getSource() != SessionEvents.EARLIER_ID) {
-					super.onApplicationEvent(event);
+				if (!listeners.isEmpty() && event.getSource() != SessionEvents.EARLIER_ID) {
+					call(listeners, event);
 				}
 			}
 
 		};
+	}
+
+	private void call(List<HttpSessionListener> listeners, AbstractSessionEvent event) {
+		ListenerSession session = new ListenerSession(event.getSession(),
+				this.beans.getBean(ClusterSessionRepository.class), this.beans.getBean(ServletContext.class));
+		HttpSessionEvent servletEvent = new HttpSessionEvent(session);
+		if (event instanceof SessionDestroyedEvent) {
+			listeners.forEach((listener) -> listener.sessionDestroyed(servletEvent));
+		}
+		else if (event instanceof SessionCreatedEvent) {
+			try {
+				listeners.forEach((listener) -> listener.sessionCreated(servletEvent));
+			}
+			finally {
+				session.keep();
+			}
+		}
 	}
 
 	private List<HttpSessionListener> listeners() {

@@ -31,7 +31,6 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -49,6 +48,11 @@ import org.springframework.web.context.WebApplicationContext;
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link SessionRepository} in a
  * servlet application. A request sees every login, change and logout that was answered
  * before, on any instance, with the exceptions in {@code docs/guides/sessions.md}.
+ * <p>
+ * The end of a session is also published for up to 100 of its earlier IDs, without
+ * attributes. A listener that is a minute behind may miss starts and attributes. About
+ * 6,000 events behind, it also misses ends, and the log has a warning. A restarted
+ * instance with a slow clock may repeat some events.
  *
  * @since 0.1.0
  */
@@ -67,7 +71,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
-	SetupCheck omniPaxosSessionSetupCheck(ApplicationContext context) {
+	SetupCheck omniPaxosSessionSetupCheck(ConfigurableApplicationContext context) {
 		return new SetupCheck(context);
 	}
 
@@ -77,7 +81,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
 	@EnableConfigurationProperties({ Settings.class, SessionProperties.class })
 	@Import({ HttpSessionConfiguration.class, StaticFiles.class, SessionIntegrations.Security.class,
-			SessionIntegrations.Meters.class, SessionIntegrations.Health.class })
+			SessionIntegrations.Stomp.class, SessionIntegrations.Meters.class, SessionIntegrations.Health.class })
 	static class Sessions {
 
 		@Bean
@@ -120,7 +124,7 @@ public final class OmniPaxosSessionAutoConfiguration {
 			return new Capacity(table, settings.maxSizeIn(Runtime.getRuntime().maxMemory()).toBytes());
 		}
 
-		private static Set<String> sessionScoped(ConfigurableListableBeanFactory beans) {
+		static Set<String> sessionScoped(ConfigurableListableBeanFactory beans) {
 			return Stream.of(beans.getBeanDefinitionNames())
 				.filter((name) -> WebApplicationContext.SCOPE_SESSION.equals(beans.getBeanDefinition(name).getScope()))
 				.collect(Collectors.toUnmodifiableSet());

@@ -55,7 +55,12 @@ final class RequestFilter extends OncePerRequestFilter {
 			chain.doFilter(request, new NoEmptyWrites(response));
 		}
 		catch (ServletException | RuntimeException ex) {
-			if (response.isCommitted() || !isUnavailable(ex)) {
+			if (isCausedBy(UnserializableAttributeException.class, ex)) {
+				// The error page gets the stored session. With this copy, it would fail,
+				// too.
+				request.removeAttribute(CURRENT_SESSION);
+			}
+			if (response.isCommitted() || !isCausedBy(SessionsUnavailableException.class, ex)) {
 				throw ex;
 			}
 			this.logger.debug("A request needs a session, and gets a 503", ex);
@@ -85,10 +90,8 @@ final class RequestFilter extends OncePerRequestFilter {
 		return known;
 	}
 
-	private static boolean isUnavailable(Throwable failure) {
-		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-			.limit(20)
-			.anyMatch(SessionsUnavailableException.class::isInstance);
+	private static boolean isCausedBy(Class<? extends Throwable> type, Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(20).anyMatch(type::isInstance);
 	}
 
 	@Override

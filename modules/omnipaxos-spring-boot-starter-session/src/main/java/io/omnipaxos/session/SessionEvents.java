@@ -29,7 +29,6 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.session.MapSession;
 import org.springframework.session.Session;
-import org.springframework.session.events.AbstractSessionEvent;
 import org.springframework.session.events.SessionCreatedEvent;
 import org.springframework.session.events.SessionDeletedEvent;
 import org.springframework.session.events.SessionExpiredEvent;
@@ -42,8 +41,8 @@ import org.springframework.session.events.SessionExpiredEvent;
 final class SessionEvents implements EventsListener<Ended>, AutoCloseable {
 
 	/**
-	 * The source of events for the earlier IDs of a session. Spring Session needs these
-	 * to close its WebSockets.
+	 * The source of events for the earlier IDs of a session. WebSockets and registries
+	 * may still have one of these.
 	 */
 	static final Object EARLIER_ID = "an earlier ID";
 
@@ -110,6 +109,10 @@ final class SessionEvents implements EventsListener<Ended>, AutoCloseable {
 		publish(new SessionDeletedEvent(this, session));
 	}
 
+	void retired(String id, @Nullable String successor) {
+		publish(new IdRetired(id, successor));
+	}
+
 	private synchronized void findStarts() {
 		publishStarts(recent(this.next));
 		this.own.values().removeIf((saved) -> System.nanoTime() - saved > SAVE_NANOS);
@@ -167,11 +170,16 @@ final class SessionEvents implements EventsListener<Ended>, AutoCloseable {
 		publish(ended.expired() ? new SessionExpiredEvent(source, session) : new SessionDeletedEvent(source, session));
 	}
 
+	/** The original ID of the copy is the first one of the session. */
 	private Session copy(String id, StoredSession stored) {
-		return Objects.requireNonNullElseGet(this.codec.decodeAll(id, stored), () -> new MapSession(id));
+		String first = stored.ids().all().get(0);
+		MapSession copy = Objects.requireNonNullElseGet(this.codec.decodeAll(first, stored),
+				() -> new MapSession(first));
+		copy.setId(id);
+		return copy;
 	}
 
-	private void publish(AbstractSessionEvent event) {
+	private void publish(Object event) {
 		try {
 			this.publisher.publishEvent(event);
 		}
@@ -196,6 +204,20 @@ final class SessionEvents implements EventsListener<Ended>, AutoCloseable {
 	@Override
 	public void close() {
 		this.timer.shutdownNow();
+	}
+
+	/**
+	 * This instance has replaced an ID, or has deleted its session. It is published at
+	 * once, and only here.
+	 */
+	record IdRetired(String id, @Nullable String successor) {
+
+		/** IDs must not reach logs. */
+		@Override
+		public String toString() {
+			return "IdRetired";
+		}
+
 	}
 
 }

@@ -2,12 +2,17 @@ package io.omnipaxos.session;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.security.core.session.SessionRegistry;
+import org.springframework.security.core.session.SessionRegistryImpl;
+import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.socket.WebSocketHandler;
 
 /** Beans for optional libraries, if the starter provides the sessions. */
 final class SessionIntegrations {
@@ -23,6 +28,27 @@ final class SessionIntegrations {
 		@ConditionalOnMissingBean
 		SessionRegistry omniPaxosSessionRegistry(ClusterSessionRepository sessions) {
 			return new ClusterSessionRegistry(sessions);
+		}
+
+		@Bean
+		LocalRegistries omniPaxosLocalSessionRegistries(ObjectProvider<SessionRegistryImpl> registries) {
+			return new LocalRegistries(registries);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ WebSocketHandler.class, SimpMessagingTemplate.class, DispatcherServlet.class })
+	static class Stomp {
+
+		@Bean
+		StompConnections omniPaxosSessionStompConnections() {
+			return new StompConnections();
+		}
+
+		@Bean
+		static StompConnections.Handshakes omniPaxosSessionHandshakes() {
+			return new StompConnections.Handshakes();
 		}
 
 	}

@@ -69,6 +69,10 @@ final class SessionTable implements FewEvents {
 		return (session != null && session.ids().current().contains(id)) ? session : null;
 	}
 
+	@Nullable StoredSession getByAnyId(String id) {
+		return byKey(keyOf(id));
+	}
+
 	private String keyOf(String id) {
 		return this.keys.getOrDefault(id, id);
 	}

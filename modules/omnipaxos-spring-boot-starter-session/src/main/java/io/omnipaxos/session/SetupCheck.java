@@ -1,25 +1,37 @@
 package io.omnipaxos.session;
 
+import java.io.Serializable;
+import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
+import io.omnipaxos.session.OmniPaxosSessionAutoConfiguration.Sessions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
-import org.springframework.context.ApplicationContext;
+import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.session.SessionRepository;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Warns at the start if sessions, or things that belong to them, are not shared. It names
  * classes by text, because their libraries are optional.
  */
-record SetupCheck(ApplicationContext context) implements SmartInitializingSingleton {
+record SetupCheck(ConfigurableApplicationContext context) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(SetupCheck.class);
 
 	private static final String OAUTH2 = "org.springframework.security.oauth2.client.";
+
+	private static final String SOCKET = "org.springframework.web.socket.";
 
 	private static final String UNUSED = "Remove the starter, or set 'omnipaxos.session.enabled=false'";
 
@@ -33,6 +45,8 @@ record SetupCheck(ApplicationContext context) implements SmartInitializingSingle
 		else if (this.context.getBeanNamesForType(ClusterSessionRepository.class).length > 0) {
 			checkSecurity();
 			checkListeners();
+			checkWebSockets();
+			Sessions.sessionScoped(this.context.getBeanFactory()).forEach(this::checkSessionScoped);
 		}
 		else if (!repositories.isEmpty()) {
 			logger.warn("The session starter does nothing, because the application has the SessionRepository {}."
@@ -53,14 +67,70 @@ record SetupCheck(ApplicationContext context) implements SmartInitializingSingle
 	}
 
 	private void checkListeners() {
-		if (has("jakarta.servlet.http.HttpSessionAttributeListener")) {
-			logger.warn("Spring Session does not call an HttpSessionAttributeListener. Call its code where the"
-					+ " application sets the attribute");
-		}
+		listeners("jakarta.servlet.http.HttpSessionAttributeListener").forEach(
+				(name) -> logger.warn("Spring Session does not call the HttpSessionAttributeListener {}. Call its code"
+						+ " where the application sets the attribute", name));
+		listeners("jakarta.servlet.http.HttpSessionIdListener")
+			// The starter itself tells a SessionRegistryImpl about new IDs.
+			.filter((name) -> !name.equals("org.springframework.security.web.session.HttpSessionEventPublisher"))
+			.forEach((name) -> logger.warn(
+					"Spring Session does not call the HttpSessionIdListener {}. Call its code"
+							+ " after the login, or listen for Spring Security's SessionFixationProtectionEvent",
+					name));
 		if (has("org.springframework.boot.web.server.servlet.WebListenerRegistrar")) {
 			logger.warn("A @WebListener is not told about shared sessions. If it is an HttpSessionListener, annotate"
 					+ " it with @Component instead");
 		}
+	}
+
+	/** Returns the class names of the listeners that are beans, or in registrations. */
+	private Stream<String> listeners(String name) {
+		Class<?> type = ClassUtils.resolveClassName(name, this.context.getClassLoader());
+		Stream<Class<?>> beans = Stream.of(this.context.getBeanNamesForType(type))
+			.map((bean) -> Objects.requireNonNullElse(this.context.getType(bean), type));
+		Stream<Class<?>> registered = this.context.getBeanProvider(ServletListenerRegistrationBean.class)
+			.stream()
+			.filter((registration) -> registration.isEnabled())
+			.<Object>map((registration) -> registration.getListener())
+			.filter(type::isInstance)
+			.map(Object::getClass);
+		return Stream.concat(beans, registered)
+			.map((listener) -> ClassUtils.getUserClass(listener).getName())
+			.distinct();
+	}
+
+	private void checkWebSockets() {
+		if (has("org.springframework.security.web.SecurityFilterChain")
+				&& (has(SOCKET + "config.annotation.WebSocketConfigurer")
+						|| has(SOCKET + "server.standard.ServerEndpointExporter"))) {
+			logger.warn("A logout closes STOMP connections, but not those of a WebSocketHandler or a @ServerEndpoint."
+					+ " Note the session's ID in the handshake, and close them at Spring Session's SessionDestroyedEvent");
+		}
+	}
+
+	/** An interface or an abstract class says nothing about the bean's own class. */
+	private void checkSessionScoped(String name) {
+		Class<?> type = this.context.getType(name, false);
+		if (type == null) {
+			return;
+		}
+		String bean = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+		if (!Serializable.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())
+				&& !this.context.containsBean("springSessionConversionService")) {
+			logger.warn("Requests that use the session-scoped bean '{}' will fail, because it can't be stored. Make {}"
+					+ " implement Serializable", bean, type.getName());
+		}
+		if (hasDestroyMethod(type)) {
+			logger
+				.warn("Spring Session does not call the @PreDestroy or destroy method of the session-scoped bean '{}'."
+						+ " Move its code to sessionDestroyed of an HttpSessionListener bean", bean);
+		}
+	}
+
+	private static boolean hasDestroyMethod(Class<?> type) {
+		return DisposableBean.class.isAssignableFrom(type) || AutoCloseable.class.isAssignableFrom(type)
+				|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+					.anyMatch((method) -> AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy"));
 	}
 
 	private boolean has(String type) {

@@ -14,6 +14,9 @@ import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.TransportDecorator;
 import io.omnipaxos.session.OmniPaxosSessionAutoConfiguration.Settings;
+import jakarta.servlet.http.HttpSessionAttributeListener;
+import jakarta.servlet.http.HttpSessionEvent;
+import jakarta.servlet.http.HttpSessionIdListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,17 +24,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.security.core.session.SessionRegistry;
 import org.springframework.security.core.session.SessionRegistryImpl;
+import org.springframework.security.web.session.HttpSessionEventPublisher;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.SessionRepository;
+import org.springframework.web.context.annotation.SessionScope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -154,6 +161,26 @@ class OmniPaxosSessionAutoConfigurationTests {
 	}
 
 	@Test
+	void beansThatOnlyWorkWithTheContainerGetWarnings(CapturedOutput output) {
+		this.runner.withUserConfiguration(Counter.class)
+			.withBean(Renames.class)
+			.withBean(HttpSessionEventPublisher.class)
+			.withBean(ServletListenerRegistrationBean.class, () -> new ServletListenerRegistrationBean<>(new Writes()))
+			.run((context) -> assertThat(output)
+				.contains(Counter.class.getName() + " implement Serializable",
+						"destroy method of the session-scoped bean 'sessionCart'",
+						"HttpSessionIdListener " + Renames.class.getName(),
+						"HttpSessionAttributeListener " + Writes.class.getName())
+				.doesNotContain("HttpSessionEventPublisher", "'sessionCart' will fail"));
+	}
+
+	@Test
+	void webSocketsAreOptional() {
+		this.runner.withClassLoader(new FilteredClassLoader("org.springframework.web.socket"))
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(StompConnections.class));
+	}
+
+	@Test
 	void ownRepositoryWinsWithAWarning(CapturedOutput output) {
 		this.runner.withBean(SessionRepository.class, () -> new MapSessionRepository(new HashMap<>()))
 			.run((context) -> assertThat(context).hasSingleBean(SessionRepository.class)
@@ -180,6 +207,23 @@ class OmniPaxosSessionAutoConfigurationTests {
 			texts.addConverter(byte[].class, Object.class, (bytes) -> "readable");
 			assertThat(sessions.findById(session.getId())).as("in a release that can read it").isNull();
 		});
+	}
+
+	@SessionScope
+	static class Counter {
+
+	}
+
+	static class Renames implements HttpSessionIdListener {
+
+		@Override
+		public void sessionIdChanged(HttpSessionEvent event, String oldId) {
+		}
+
+	}
+
+	static class Writes implements HttpSessionAttributeListener {
+
 	}
 
 }
