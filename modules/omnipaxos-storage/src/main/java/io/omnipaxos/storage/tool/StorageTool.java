@@ -71,7 +71,16 @@ public final class StorageTool {
 	public static void main(String[] args) {
 		// PostgreSQL's driver logs a URL that it can't parse, with its password.
 		LogManager.getLogManager().reset();
-		System.exit(new StorageTool(System.out, System.getenv()).run(args));
+		StorageTool tool = new StorageTool(System.out, System.getenv());
+		try {
+			System.exit(tool.run(args));
+		}
+		catch (RuntimeException ex) {
+			// The JVM would print the message of a driver as it is.
+			StringWriter trace = new StringWriter();
+			ex.printStackTrace(new PrintWriter(trace));
+			System.exit(tool.fail(trace.toString(), args));
+		}
 	}
 
 	int run(String... args) {
@@ -84,12 +93,6 @@ public final class StorageTool {
 		}
 		catch (IllegalArgumentException | StorageException ex) {
 			return fail(ex.getMessage(), args);
-		}
-		catch (RuntimeException ex) {
-			// The JVM would print the message of a driver as it is.
-			StringWriter trace = new StringWriter();
-			ex.printStackTrace(new PrintWriter(trace));
-			return fail(trace.toString(), args);
 		}
 	}
 
