@@ -27,6 +27,7 @@ import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.ClusterCalls;
+import io.omnipaxos.spring.internal.PersistenceContexts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

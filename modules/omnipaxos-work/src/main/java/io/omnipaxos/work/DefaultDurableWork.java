@@ -147,6 +147,10 @@ final class DefaultDurableWork implements DurableWork {
 
 	@Override
 	public <R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type) {
+		WorkTransactions transactions = this.setup.transactions;
+		if (transactions != null) {
+			transactions.beforeWait();
+		}
 		return this.results.of(id, type);
 	}
 

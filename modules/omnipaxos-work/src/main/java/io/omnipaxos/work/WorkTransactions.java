@@ -48,6 +48,13 @@ public interface WorkTransactions {
 	}
 
 	/**
+	 * Is called by a thread that asks for the result of a workflow. It should return idle
+	 * connections to their pool, because the steps that it waits for may need them.
+	 */
+	default void beforeWait() {
+	}
+
+	/**
 	 * Returns how many steps of a node may be in {@link #once} at the same time, at least
 	 * one. Further ones wait in their order, and their timeouts begin after that. By
 	 * default, there is no limit.

@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.internal.LocalCluster;
+import io.omnipaxos.spring.internal.PersistenceContexts;
 import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 import io.omnipaxos.spring.internal.jdbc.PoolSize;
 import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
@@ -119,6 +120,12 @@ final class SpringTransactions implements WorkTransactions {
 		if (this.relay != null) {
 			this.relay.stop();
 		}
+	}
+
+	/** With open-in-view, a request keeps its connection after its transactions. */
+	@Override
+	public void beforeWait() {
+		PersistenceContexts.releaseConnections();
 	}
 
 	/** Listeners that are called after a transaction find no synchronization. */

@@ -11,12 +11,16 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.spring.Servers;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -25,6 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The same as most applications have it: with Hibernate, HikariCP and PostgreSQL. */
 @Tag("full")
 class PostgreSqlJpaTransactionsTests extends JpaTransactionsTests {
+
+	private final List<Connection> requests = new ArrayList<>();
 
 	@Override
 	DataSource newDatabase() {
@@ -43,12 +49,26 @@ class PostgreSqlJpaTransactionsTests extends JpaTransactionsTests {
 	}
 
 	@Test
+	void aRequestWithAnOpenViewLeavesItsConnectionToTheStepsThatItWaitsFor() throws SQLException {
+		this.transactions.executeWithoutResult((status) -> get(this.work.start("first", Orders::fulfil, "book")));
+		takeAllButOneConnection();
+		EntityManagerFactory factory = ((JpaTransactionManager) this.manager).getEntityManagerFactory();
+		try (EntityManager view = factory.createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(view));
+			this.transactions.executeWithoutResult((status) -> get(this.work.start("booked", Orders::book, "Ann")));
+
+			assertThat(get(this.work.result("booked", String.class))).startsWith("Ann");
+			assertThat(view.find(Seat.class, "taken")).isNotNull();
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(factory);
+		}
+	}
+
+	@Test
 	void aStartReachesTheClusterWhileItsTransactionHasTheLastConnection() throws SQLException {
 		this.transactions.executeWithoutResult((status) -> get(this.work.start("first", Orders::fulfil, "book")));
-		List<Connection> requests = new ArrayList<>();
-		while (requests.size() < ((HikariDataSource) this.dataSource).getMaximumPoolSize() - 1) {
-			requests.add(this.dataSource.getConnection());
-		}
+		takeAllButOneConnection();
 		CompletableFuture<Boolean> known = new CompletableFuture<>();
 
 		this.transactions.executeWithoutResult((status) -> {
@@ -62,6 +82,13 @@ class PostgreSqlJpaTransactionsTests extends JpaTransactionsTests {
 		});
 
 		assertThat(known).isCompletedWithValue(true);
+	}
+
+	/** Closing the pool closes them. */
+	private void takeAllButOneConnection() throws SQLException {
+		while (this.requests.size() < ((HikariDataSource) this.dataSource).getMaximumPoolSize() - 1) {
+			this.requests.add(this.dataSource.getConnection());
+		}
 	}
 
 }

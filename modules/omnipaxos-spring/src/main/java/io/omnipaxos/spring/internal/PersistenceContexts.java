@@ -1,4 +1,4 @@
-package io.omnipaxos.cache;
+package io.omnipaxos.spring.internal;
 
 import java.util.stream.Stream;
 
@@ -11,7 +11,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /** The JPA persistence contexts of the current thread, if the application has JPA. */
-final class PersistenceContexts {
+public final class PersistenceContexts {
 
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("jakarta.persistence.EntityManager");
@@ -22,7 +22,7 @@ final class PersistenceContexts {
 	}
 
 	/** Returns whether a query may be answered with an entity that was loaded before. */
-	static boolean holdEntities() {
+	public static boolean holdEntities() {
 		return JPA && Jpa.delegates().anyMatch((context) -> !HIBERNATE || Hibernate.holdsEntities(context));
 	}
 
@@ -30,7 +30,7 @@ final class PersistenceContexts {
 	 * Returns idle connections to their pool. Hibernate keeps one after a commit, until
 	 * the persistence context is closed, and takes another when it needs one.
 	 */
-	static void releaseConnections() {
+	public static void releaseConnections() {
 		if (HIBERNATE) {
 			Jpa.delegates().forEach(Hibernate::releaseConnection);
 		}
