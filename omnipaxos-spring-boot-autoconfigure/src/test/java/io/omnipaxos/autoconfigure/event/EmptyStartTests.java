@@ -85,7 +85,8 @@ class EmptyStartTests {
 		.withBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(this.database))
 		.withBean(JdbcTemplate.class, () -> this.jdbc)
 		.withPropertyValues(NAME, "omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1",
-				"omnipaxos.election-timeout=50ms", "management.endpoints.web.exposure.include=omnipaxos");
+				"omnipaxos.election-timeout=50ms", "management.endpoints.web.exposure.include=omnipaxos",
+				"management.endpoint.omnipaxos.access=unrestricted");
 
 	private final ApplicationContextRunner inTest = this.node.withUserConfiguration(Hotel.class);
 
