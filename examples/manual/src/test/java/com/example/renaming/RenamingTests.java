@@ -37,8 +37,8 @@ class RenamingTests {
 	void aComponentOfACommandKeepsItsStoredName() {
 		run(StateType.of(Original.class, Original.Restock.class),
 				(state) -> state.submit(new Original.Restock("book", 2)));
-		run(StateType.of(Renamed.class, Renamed.Restock.class),
-				(state) -> state.submit(new Renamed.Restock("book", 3)));
+		run(StateType.of(Inventory.class, Inventory.Restock.class),
+				(state) -> state.submit(new Inventory.Restock("book", 3)));
 
 		Integer afterRollback = run(StateType.of(Original.class, Original.Restock.class),
 				(state) -> state.read((original) -> original.stock.get("book")));
@@ -51,8 +51,8 @@ class RenamingTests {
 		EntrySamples samples = EntrySamples.in(this.directory);
 		samples.check("order", EntryType.of(First.Order.class).codec(), List.of(new First.Order("o1", 2)));
 
-		assertThat(samples.check("order", EntryType.of(Second.Order.class).codec(), List.of(new Second.Order("o2", 3))))
-			.containsExactly(new Second.Order("o1", 2), new Second.Order("o2", 3));
+		assertThat(samples.check("order", EntryType.of(Order.class).codec(), List.of(new Order("o2", 3))))
+			.containsExactly(new Order("o1", 2), new Order("o2", 3));
 		assertThat(samples.check("order", EntryType.of(First.Order.class).codec(), List.of()))
 			.containsExactly(new First.Order("o1", 2), new First.Order("o2", 3));
 	}
@@ -60,7 +60,7 @@ class RenamingTests {
 	@Test
 	void earlierEntriesStayReadable() {
 		EntrySamples.in(Path.of("src/test/resources/entries"))
-			.check(EntryType.of(Second.Order.class), List.of(new Second.Order("o1", 2)));
+			.check(EntryType.of(Order.class), List.of(new Order("o1", 2)));
 	}
 
 	/** Starts a release on the storage of the previous one. */
@@ -96,14 +96,14 @@ class RenamingTests {
 
 	}
 
-	static class Renamed {
+	static class Inventory {
 
 		private final Map<String, Integer> stock = new TreeMap<>();
 
-		record Restock(String sku, @JsonProperty("count") int quantity) implements Command<Renamed, Integer> {
+		record Restock(String sku, @JsonProperty("count") int quantity) implements Command<Inventory, Integer> {
 
 			@Override
-			public Integer applyTo(Renamed inventory, Applied at) {
+			public Integer applyTo(Inventory inventory, Applied at) {
 				return inventory.stock.merge(this.sku, this.quantity, Integer::sum);
 			}
 
@@ -118,11 +118,7 @@ class RenamingTests {
 
 	}
 
-	interface Second {
-
-		record Order(String id, @JsonAlias("count") int quantity) {
-		}
-
+	record Order(String id, @JsonAlias("count") int quantity) {
 	}
 
 }

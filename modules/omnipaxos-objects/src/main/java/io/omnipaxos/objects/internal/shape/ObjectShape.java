@@ -223,8 +223,8 @@ final class ObjectShape extends Shape {
 			List<String> added = new ArrayList<>(this.parts.keySet());
 			added.removeAll(held.keySet());
 			throw new ShapeException(("The stored %s has the fields %s, which the class lacks, and the class has %s,"
-					+ " which are not stored. Don't rename fields of stored data. To replace a field, remove it in one"
-					+ " release and add the new one in the next")
+					+ " which are not stored. Don't rename fields of stored data. To replace a field, add the new one,"
+					+ " move the data with a command, and remove the old field in a later release")
 				.formatted(this.type.getSimpleName(), unknown, added));
 		}
 		return held;
