@@ -133,6 +133,7 @@ class ModuleRulesTests {
 	/**
 	 * Public types in an internal package are for the neighbouring packages. Modules that
 	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
+	 * Every feature may ask for the releases in its cluster.
 	 */
 	@ParameterizedTest
 	@MethodSource("modules")
@@ -140,7 +141,7 @@ class ModuleRulesTests {
 		List<String> rooms = KNOWN_ROOMS.get(module);
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
 		String[] allowed = Stream
-			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test.."),
+			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..", "io.omnipaxos.node.internal.release"),
 					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()

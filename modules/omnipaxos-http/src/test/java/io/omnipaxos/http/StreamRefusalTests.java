@@ -15,12 +15,14 @@ import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.internal.recognising.Members;
 import io.omnipaxos.http.internal.sending.Retry;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.wire.FrameFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -68,11 +70,22 @@ class StreamRefusalTests {
 		assertThat(this.handler.received()).containsExactly(heartbeat(1));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "-2, 400, 2 releases older", "-1, 204, ''", "0, 204, ''", "1, 204, ''", "3, 400, 3 releases newer" })
+	void onlyNeighbouringReleasesAreAccepted(int distance, int status, String reason) throws Exception {
+		HttpResponse<String> answer = post(Map.of("OmniPaxos-Release", Integer.toString(Release.CURRENT + distance)),
+				HandMadeStream.frame(FrameFormat.CBOR, heartbeat(1)));
+
+		assertThat(answer.statusCode()).isEqualTo(status);
+		assertThat(answer.body()).contains(reason);
+		assertThat(this.handler.received()).hasSize((status == 204) ? 1 : 0);
+	}
+
 	static Stream<Arguments> wrongHeaders() {
 		return Stream.of(Arguments.of("OmniPaxos-Cluster", "another", 403), Arguments.of("OmniPaxos-From", "9", 403),
 				Arguments.of("OmniPaxos-From", "1", 403), Arguments.of("OmniPaxos-To", "3", 421),
 				Arguments.of("OmniPaxos-Role", "king", 400), Arguments.of("OmniPaxos-Protocol", "2", 400),
-				Arguments.of("OmniPaxos-Members", "1,2 2/2", 409),
+				Arguments.of("OmniPaxos-Release", "latest", 400), Arguments.of("OmniPaxos-Members", "1,2 2/2", 409),
 				Arguments.of("OmniPaxos-Members", "1,2,3,4 3/3", 409),
 				Arguments.of("OmniPaxos-Members", "1,2,3 3/1", 409), Arguments.of("OmniPaxos-Members", " ", 400),
 				Arguments.of("OmniPaxos-From", "two", 400), Arguments.of("OmniPaxos-From", "-2", 400),

@@ -5,12 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.release.Release;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 @Timeout(30)
 class PeerExchangeTests {
@@ -22,6 +24,11 @@ class PeerExchangeTests {
 	@AfterEach
 	void stop() {
 		this.cluster.close();
+	}
+
+	@Test
+	void nodesLearnEachOthersReleases() {
+		await().until(() -> this.cluster.logs().stream().allMatch((log) -> Release.lowest(log) == Release.CURRENT));
 	}
 
 	/** In this network, the question arrives on the caller's thread. */

@@ -3,6 +3,7 @@ package io.omnipaxos.node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -10,13 +11,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
@@ -36,11 +30,18 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.shared.HistoryLostException;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.test.internal.MemoryDatabase;
 import io.omnipaxos.test.internal.MemoryDatabase.Fault;
 import io.omnipaxos.test.internal.MemoryDatabase.Link;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -158,6 +159,23 @@ class SharedStorageNodeTests {
 		assertThatThrownBy(() -> server.append(large)).hasMessageContaining("because the standby takes less");
 		server.append("c");
 		assertThat(server.read()).containsExactly("a", "c");
+	}
+
+	@Test
+	void anInstanceWithoutANumberIsOfTheLastReleaseWithoutOne() {
+		assertThat(Release.lowest(start().log)).isEqualTo(Release.CURRENT);
+		this.database.connect().renew(new NodeId(99), "old", Map.of());
+
+		assertThat(Release.lowest(start().log)).isEqualTo(Release.V0_0_5);
+	}
+
+	@Test
+	void anInstanceDoesNotStartNextToADistantRelease() {
+		SharedStorage other = this.database.connect();
+		other.renew(new NodeId(99), "shop-7", Map.of("release", Integer.toString(Release.CURRENT + 2)));
+
+		assertThatThrownBy(this::start).hasMessageContainingAll("shop-7", "2 releases newer", "one release at a time");
+		assertThat(other.instances()).hasSize(1);
 	}
 
 	@Test

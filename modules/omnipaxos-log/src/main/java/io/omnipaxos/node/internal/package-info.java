@@ -7,7 +7,8 @@
  * and {@code follow} passes decided entries to listeners. {@code members} and
  * {@code follow} use {@code log}, which uses none of them. {@code shared} runs a node on
  * a storage that all instances share, and {@code backup} copies its logs: both are above
- * {@code server}. {@code settings} reads configuration files.
+ * {@code server}. {@code settings} reads configuration files, and {@code release} knows
+ * the releases of the other nodes.
  * <p>
  * The public API is {@code io.omnipaxos.node}, where only {@code OmniPaxosNode},
  * {@code ManagedNode} and {@code OmniPaxosConfig} use these packages.

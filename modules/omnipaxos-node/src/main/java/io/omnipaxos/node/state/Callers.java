@@ -90,7 +90,7 @@ final class Callers {
 
 	/** Returns where the entry of a call comes from. */
 	Origin origin(long call) {
-		return new Origin(this.pid, this.session, call, this.state.isStamped());
+		return new Origin(this.pid, this.session, call, true);
 	}
 
 	/** Returns the origin of an entry for which no caller waits. */

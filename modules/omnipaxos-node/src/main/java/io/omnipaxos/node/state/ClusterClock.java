@@ -90,10 +90,8 @@ final class ClusterClock {
 
 	private volatile Set<NodeId> told = Set.of();
 
-	/** The latest reports of the peers. */
+	/** Whether all peers have reported their clocks. */
 	private volatile boolean allTold;
-
-	private volatile boolean allStamp = true;
 
 	/**
 	 * By how much this node's clock may be ahead of {@link #running} and agree with all
@@ -175,7 +173,6 @@ final class ClusterClock {
 	/** Sums up the answers: once for many commands, as each asks what came of it. */
 	private synchronized void survey() {
 		this.allTold = silentPeers().isEmpty();
-		this.allStamp = this.others.values().stream().allMatch(Told::stamps);
 		LongSummaryStatistics ahead = this.others.values().stream().mapToLong(Told::ahead).summaryStatistics();
 		boolean alone = ahead.getCount() == 0;
 		this.leastAhead = alone ? Long.MIN_VALUE : ahead.getMax() - TOLERANCE.toMillis();
@@ -193,8 +190,8 @@ final class ClusterClock {
 				long now = running();
 				// A test may have moved the time meanwhile.
 				if (now >= asked && now - asked <= PERIOD.toMillis()) {
-					this.others.put(peer, new Told(ByteBuffer.wrap(answer).getLong() - (asked + now) / 2,
-							this.own.millis() - now, answer.length > Long.BYTES));
+					this.others.put(peer,
+							new Told(ByteBuffer.wrap(answer).getLong() - (asked + now) / 2, this.own.millis() - now));
 					survey();
 					tell();
 				}
@@ -220,14 +217,6 @@ final class ClusterClock {
 	/** Returns the peers that have not reported their clocks. */
 	List<NodeId> silentPeers() {
 		return this.peers.get().stream().filter((peer) -> !this.others.containsKey(peer)).toList();
-	}
-
-	/**
-	 * Returns whether the peers stamp events.
-	 * @param silent assumption for peers that have not reported it
-	 */
-	boolean othersStamp(boolean silent) {
-		return this.allStamp && (silent || this.allTold);
 	}
 
 	/** Returns the time, in milliseconds of the epoch. */
@@ -347,9 +336,8 @@ final class ClusterClock {
 	 *
 	 * @param ahead how far it was ahead of {@link #running}
 	 * @param ownAhead how far this node's clock was ahead at that time
-	 * @param stamps whether it stamps events
 	 */
-	private record Told(long ahead, long ownAhead, boolean stamps) {
+	private record Told(long ahead, long ownAhead) {
 	}
 
 }

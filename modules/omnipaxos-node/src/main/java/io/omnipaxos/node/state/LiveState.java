@@ -166,11 +166,6 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		return this.machine;
 	}
 
-	/** Returns whether this node may stamp what it submits. */
-	boolean isStamped() {
-		return this.clock.othersStamp(this.machine.isStamped());
-	}
-
 	/** Returns the time of the latest command, in milliseconds of the epoch. */
 	long time() {
 		return this.machine.time();

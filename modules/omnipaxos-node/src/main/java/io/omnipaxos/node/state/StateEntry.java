@@ -160,8 +160,8 @@ sealed interface StateEntry {
 	 * @param pid node of the call
 	 * @param session random number that the node has chosen at its start
 	 * @param call number of the call
-	 * @param stamped whether the events of its command have a stamp, because the node has
-	 * seen no release without stamps
+	 * @param stamped whether the events of its command have a stamp. Only entries that
+	 * earlier releases have stored lack it
 	 */
 	record Origin(long pid, long session, long call, boolean stamped) {
 

@@ -124,15 +124,6 @@ final class StateMachine<S> {
 		return this.highest;
 	}
 
-	/**
-	 * Returns whether to assume that an unknown node supports stamps: if there is no
-	 * command yet, or one was stamped. May be called by any thread.
-	 */
-	boolean isStamped() {
-		// The order matters, because the time is set last.
-		return this.time == 0 || this.highest > 0;
-	}
-
 	private void setTime(long now, Origin origin) {
 		if (now > this.highest && (this.highest > 0 || origin.stamped())) {
 			this.highest = now;
@@ -257,7 +248,7 @@ final class StateMachine<S> {
 		CommandType<S> type = this.types.named(scheduled.command());
 		Command<? super S, ?> command = decode(type, scheduled.content(), 0);
 		this.schedules.remove(due.id());
-		// The previous release raises the time beyond the clocks, and ignores stamps.
+		// A stored entry without a stamp raises the time, as it did when it was new.
 		long time = due.origin().stamped() ? due.time() : Math.max(due.time(), scheduled.due());
 		return apply(index, time, scheduled.due(), due.origin(), type, command).told();
 	}
@@ -392,8 +383,8 @@ final class StateMachine<S> {
 		@SuppressWarnings("unchecked")
 		void add(Later later, @Nullable Instant time) {
 			check();
-			// Otherwise, there may be a node of the previous release, which behaves
-			// differently.
+			// A stored entry without a stamp keeps the effect that it had when it was
+			// new.
 			boolean exact = this.origin.stamped();
 			if (later.delay().isNegative() && !exact) {
 				throw tooLong(later.delay());

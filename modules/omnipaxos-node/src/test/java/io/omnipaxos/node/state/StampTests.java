@@ -1,18 +1,13 @@
 package io.omnipaxos.node.state;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.state.StateEntry.Origin;
 import io.omnipaxos.node.state.StateEntry.Submission;
@@ -59,43 +54,6 @@ class StampTests {
 			assertThat(keys(cluster, 2, 2)).isEqualTo(keys);
 			assertThat(keys(cluster, 3, 2)).isEqualTo(keys);
 		}
-	}
-
-	/** It would give the same event another key, and may call the effect next. */
-	@Test
-	void nothingIsStampedWhileANodeKnowsNoStamps() {
-		try (StateCluster<Door> cluster = new StateCluster<>(3, TYPE)) {
-			Set<Long> asked = ConcurrentHashMap.newKeySet();
-			cluster.node(3).exchange().answer("clock", (from, question) -> {
-				asked.add(from.value());
-				return CompletableFuture
-					.completedFuture(ByteBuffer.allocate(Long.BYTES).putLong(System.currentTimeMillis()).array());
-			});
-			for (long pid = 1; pid <= 2; pid++) {
-				cluster.restart(pid);
-				awaitClockOfThird(cluster, pid, asked);
-			}
-			assertThat(answer(cluster.state(1).submit(new Open()))).isOne();
-			assertThat(answer(cluster.state(2).submit(new Open()))).isEqualTo(2);
-
-			cluster.restart(3);
-			cluster.restart(1);
-			Awaitility.await().until(() -> answer(cluster.state(1).submit(new Open())) > 1_000_000);
-			int count = (int) cluster.log(1).indexes().decided();
-			List<String> keys = keys(cluster, 1, count);
-			assertThat(keys).startsWith("0-0", "1-0").last().asString().matches("\\d+-0-[0-9a-f]{16}");
-			assertThat(keys(cluster, 2, count)).isEqualTo(keys);
-		}
-	}
-
-	private static void awaitClockOfThird(StateCluster<Door> cluster, long pid, Set<Long> asked) {
-		asked.clear();
-		Awaitility.await().until(() -> {
-			cluster.state(pid).status();
-			return asked.contains(pid);
-		});
-		// Its answer follows that to the previous question.
-		answer(cluster.node(pid).exchange().ask(new NodeId(3), "clock", new byte[0], Duration.ofSeconds(10)));
 	}
 
 	private static List<String> keys(StateCluster<Door> cluster, long pid, int count) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param pledge set of instances with which it founds a cluster, or {@code null}
  * @param member what it says of its cluster, or {@code null} if it is in none
  * @param unnamed in an answer, whether its discovery does not name the instance that has
- * greeted it; {@code null} from earlier releases
+ * greeted it; {@code null} otherwise
  */
 record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledge pledge, @Nullable Member member,
 		@Nullable Boolean unnamed) {
@@ -84,15 +84,14 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 	 * @param holds whether the member has an entry of a log, or will have one
 	 * @param second where it finds another cluster of this name that takes the writes, or
 	 * an empty text
-	 * @param entries number of decided entries in all logs; {@code null} from earlier
-	 * releases
+	 * @param entries number of decided entries in all logs
 	 * @param disk whether the storage of the member outlives its process; {@code null} if
 	 * that is not known
 	 * @param age for how many milliseconds the member has run in this cluster, if it has
-	 * found it itself; {@code null} otherwise, and from earlier releases
+	 * found it itself; {@code null} otherwise
 	 */
 	record Member(Map<String, String> logs, int configurationId, Map<Long, String> voters, boolean serves,
-			boolean holds, String second, @Nullable Long entries, @Nullable Boolean disk, @Nullable Long age) {
+			boolean holds, String second, long entries, @Nullable Boolean disk, @Nullable Long age) {
 
 		Member {
 			logs = Map.copyOf(logs);
@@ -134,14 +133,6 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 				.reduce(log.indexes().decided(), Math::max);
 		}
 
-		/** Returns the number of entries, or its lower bound. */
-		long size() {
-			if (this.entries != null) {
-				return this.entries;
-			}
-			return this.holds ? 1 : 0;
-		}
-
 		boolean hasDisk() {
 			return Boolean.TRUE.equals(this.disk);
 		}
@@ -168,10 +159,9 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 
 		/**
 		 * Orders two clusters. The first one takes the writes: that with more entries.
-		 * Earlier releases only compare the identities of the logs.
 		 */
 		int compareClusters(Member other) {
-			int bySize = (this.entries != null && other.entries != null) ? other.entries.compareTo(this.entries) : 0;
+			int bySize = Long.compare(other.entries, this.entries);
 			if (bySize != 0) {
 				return bySize;
 			}

@@ -115,7 +115,7 @@ public final class OtherCluster {
 				+ " that cluster greets it. %sTo join that cluster, remove 'omnipaxos.server.pid' and"
 				+ " 'omnipaxos.cluster.nodes', set its 'omnipaxos.cluster.discovery', and start with an empty storage."
 				+ " To run another cluster, set another 'omnipaxos.cluster.name'")
-			.formatted(this.node.clusterName(), address, (own.size() > 0) ? "Copy what only this node has. " : "");
+			.formatted(this.node.clusterName(), address, (own.entries() > 0) ? "Copy what only this node has. " : "");
 	}
 
 	private String warning(String address) {

@@ -45,7 +45,7 @@ final class Precedence {
 	 */
 	boolean greeted(String address, Member own, Member other, long now) {
 		// A cluster that has one of the voters of this node may be its own.
-		if (other.size() == 0 || own.sharesLog(other)
+		if (other.entries() == 0 || own.sharesLog(other)
 				|| !Collections.disjoint(own.voters().keySet(), other.voters().keySet())) {
 			return false;
 		}
@@ -67,7 +67,7 @@ final class Precedence {
 		return this.startedEmpty != null && now - this.startedEmpty < SecondCluster.FORGOTTEN;
 	}
 
-	/** A new node soon has entries, too. Earlier releases don't say how old they are. */
+	/** A new node soon has entries, too. Nodes with fixed IDs report no age. */
 	private boolean precedesNewNode(Member own, Member other, long now) {
 		if (this.startedEmpty == null || now - this.startedEmpty >= NEW) {
 			return false;
@@ -77,7 +77,7 @@ final class Precedence {
 	}
 
 	private static boolean isLarger(Member own, Member other) {
-		return (other.entries() != null) ? own.compareClusters(other) > 0 : own.size() == 0;
+		return own.compareClusters(other) > 0;
 	}
 
 	/** Returns where the cluster is that this node yields to, or {@code null}. */

@@ -5,6 +5,7 @@ import java.util.function.Function;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 	static final int MAX_MEMBERS_LENGTH = 2_048;
 
 	private static final String PROTOCOL = "OmniPaxos-Protocol";
+
+	/** No proof covers it, because nodes of 0.0.5 don't know it. */
+	private static final String RELEASE = "OmniPaxos-Release";
 
 	private static final String CLUSTER = "OmniPaxos-Cluster";
 
@@ -76,6 +80,11 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 							PROTOCOL_VERSION),
 					"Use compatible versions of the library on both nodes.");
 		}
+		String objection = Release.objectionTo("The sender",
+				(headers.apply(RELEASE) != null) ? number(headers, RELEASE) : Release.V0_0_5);
+		if (objection != null) {
+			throw new StreamRefusedException(400, objection, Release.REMEDY);
+		}
 		long configuration = number(headers, CONFIGURATION);
 		if (configuration > Integer.MAX_VALUE) {
 			throw malformed(CONFIGURATION, Long.toString(configuration));
@@ -89,6 +98,7 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 	/** Adds the headers to a request. */
 	public void write(HttpRequest.Builder request) {
 		request.header(PROTOCOL, Integer.toString(PROTOCOL_VERSION))
+			.header(RELEASE, Integer.toString(Release.CURRENT))
 			.header(CLUSTER, this.cluster)
 			.header(FROM, Long.toString(this.from.value()))
 			.header(TO, Long.toString(this.to.value()))

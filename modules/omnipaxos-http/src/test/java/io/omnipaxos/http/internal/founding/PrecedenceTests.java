@@ -21,7 +21,7 @@ class PrecedenceTests {
 
 	private Precedence node = new Precedence(0L, true);
 
-	private static Member other(@Nullable Long entries, @Nullable Long age) {
+	private static Member other(long entries, @Nullable Long age) {
 		return new Member(Map.of("words", "2"), 1, Map.of(77L, ""), true, true, "", entries, false, age);
 	}
 
@@ -49,9 +49,9 @@ class PrecedenceTests {
 	}
 
 	@Test
-	void onlyANewNodeYieldsToAnEarlierRelease() {
-		assertThat(yieldsTo(other(null, null), 0, 0)).isTrue();
-		assertThat(yieldsTo(other(null, null), NEW, 2 * NEW)).isFalse();
+	void onlyANewNodeYieldsToASmallerClusterOfUnknownAge() {
+		assertThat(yieldsTo(other(1, null), 0, 0)).isTrue();
+		assertThat(yieldsTo(other(1, null), NEW, 2 * NEW)).isFalse();
 	}
 
 	@Test

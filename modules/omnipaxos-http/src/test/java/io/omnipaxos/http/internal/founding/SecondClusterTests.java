@@ -3,7 +3,6 @@ package io.omnipaxos.http.internal.founding;
 import java.util.Map;
 
 import io.omnipaxos.http.internal.founding.Greeting.Member;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,10 +16,10 @@ class SecondClusterTests {
 	private final SecondCluster clusters = new SecondCluster("shop");
 
 	private static Member member(Map<String, String> logs) {
-		return member(logs, null);
+		return member(logs, 1);
 	}
 
-	private static Member member(Map<String, String> logs, @Nullable Long entries) {
+	private static Member member(Map<String, String> logs, long entries) {
 		return new Member(logs, 1, Map.of(), true, true, "", entries, null, null);
 	}
 
@@ -57,7 +56,7 @@ class SecondClusterTests {
 	}
 
 	@Test
-	void nextToAnEarlierReleaseTheClusterWithTheHigherIdentityYields() {
+	void withAsManyEntriesTheClusterWithTheHigherIdentityYields() {
 		assertThat(this.clusters.receive("at 1", HIGHER, LOWER, 0)).isTrue();
 
 		assertThat(this.clusters.objection(SecondCluster.FORGOTTEN)).contains("'shop'", "at 1");
@@ -82,7 +81,7 @@ class SecondClusterTests {
 
 	@Test
 	void membersTellEachOther() {
-		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", null, null, null);
+		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", 1, null, null);
 
 		assertThat(this.clusters.receive("at 2", HIGHER, informed, 0)).isFalse();
 		assertThat(this.clusters.objection(0)).contains("at 1");
@@ -92,7 +91,7 @@ class SecondClusterTests {
 
 	@Test
 	void aClusterWithoutAMajorityStopsNoOther() {
-		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", null, null, null);
+		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", 1, null, null);
 
 		assertThat(this.clusters.receive("at 1", HIGHER, cutOff, 0)).isTrue();
 		assertThat(this.clusters.objection(0)).isNull();

@@ -7,7 +7,7 @@ public final class ClockAnswer {
 
 	public static final String TOPIC = "clock";
 
-	/** Follows the time if the node stamps events. Earlier releases ignore it. */
+	/** Follows the time. Without it, nodes of 0.0.5 would not stamp their events. */
 	private static final byte STAMPS = 1;
 
 	private ClockAnswer() {

@@ -38,6 +38,7 @@ import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.log.PendingAppend;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
+import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the entries
  */
-public final class DefaultReplicatedLog<T> implements ReplicatedLog<T> {
+public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.Source {
 
 	private final String clusterName;
 
@@ -107,9 +108,7 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T> {
 		this.life.snapshotEvery = entries;
 	}
 
-	/**
-	 * Returns after how many entries the next regular snapshot is due, if there are any.
-	 */
+	/** Returns after how many entries the next regular snapshot is due, if any is. */
 	public long snapshotEvery() {
 		return this.life.snapshotEvery.getAsLong();
 	}
@@ -118,7 +117,13 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T> {
 		return this.life.replica;
 	}
 
-	void starting(Replica starting) {
+	@Override
+	public int lowestRelease() {
+		return this.life.releases.lowestRelease();
+	}
+
+	void starting(Replica starting, Release.Source releases) {
+		this.life.releases = releases;
 		this.gate.starting(starting);
 		synchronized (this.life) {
 			this.life.replica = starting;
@@ -355,10 +360,7 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T> {
 		this.sharedPauses = shared;
 	}
 
-	/**
-	 * Completes when every subscription has passed on everything that is decided now, or
-	 * has ended.
-	 */
+	/** Completes when each subscription has passed on what is decided now, or ended. */
 	CompletableFuture<Void> handedOver() {
 		long decided = indexes().decided();
 		return CompletableFuture.allOf(this.subscriptions.open()

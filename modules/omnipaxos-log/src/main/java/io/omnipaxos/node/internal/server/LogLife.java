@@ -4,6 +4,7 @@ import java.util.function.LongSupplier;
 
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,5 +24,7 @@ final class LogLife {
 	boolean abandoned;
 
 	volatile LongSupplier snapshotEvery = () -> Long.MAX_VALUE;
+
+	volatile Release.Source releases = () -> Release.PREVIOUS;
 
 }

@@ -44,6 +44,8 @@ import io.omnipaxos.node.internal.members.OwnVote;
 import io.omnipaxos.node.internal.members.PeerStorages;
 import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
+import io.omnipaxos.node.internal.release.PeerReleases;
+import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,7 +104,7 @@ public final class NodeRuntime implements TransportHandler {
 
 	private final PeerStorages peerStorages;
 
-	private final IdleConnections idleConnections;
+	private final PeerReleases releases;
 
 	private volatile @Nullable ClusterMaintenance maintenance;
 
@@ -149,8 +151,8 @@ public final class NodeRuntime implements TransportHandler {
 		this.exchange = new MessageExchange(config.server().pid(), () -> configuration().configurationId(),
 				logs.stream().findFirst().map(DefaultReplicatedLog::name).orElse("none"), transport);
 		this.arrivals = new Arrivals(this.exchange, this.vote, transport, () -> this.replicas);
-		this.idleConnections = new IdleConnections(this.exchange,
-				ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
+		this.releases = new PeerReleases(this.exchange, () -> Objects.requireNonNull(this.transportPeers).peers(),
+				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
 	}
 
 	/** Returns the settings of the node. */
@@ -292,8 +294,9 @@ public final class NodeRuntime implements TransportHandler {
 
 	private void run(Map<String, Replica> opened) {
 		Set<String> dropped = TypeCheck.warnOfUnnamed(this.storage, opened.keySet());
+		Release.Source lowest = (this.transport instanceof Release.Source own) ? own : this.releases;
 		// First, as a listener that is told of a replica may use its log immediately.
-		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name()))));
+		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), lowest));
 		this.vote.check(this.config.server().pid(), this.storage.storageId());
 		if (this.voters != null || this.fixedVoters != null) {
 			opened.values().forEach((replica) -> replica.compactions().keepForNewNodes());
@@ -312,8 +315,10 @@ public final class NodeRuntime implements TransportHandler {
 		// The first snapshot would have to wait until the needs of listeners are known.
 		this.logs.forEach((log) -> steps.add(() -> log.tick(this.keepForListeners)));
 		snapshots.forEach((regular) -> steps.add(regular::tick));
-		steps.addAll(List.of(upkeep::tick, others::tick, memberChanges::tick,
-				() -> this.idleConnections.tick(others.idle())));
+		steps.addAll(List.of(upkeep::tick, others::tick, memberChanges::tick));
+		if (lowest instanceof PeerReleases) {
+			steps.add(() -> this.releases.tick(others.idle(), System.nanoTime()));
+		}
 		this.ticks.start(new NodeTicks(this.config.server(), opened.values(), this.transport, steps,
 				() -> upkeep.isAtWork() || memberChanges.isAtWork())::pass);
 	}
@@ -455,6 +460,7 @@ public final class NodeRuntime implements TransportHandler {
 
 	@Override
 	public void connected(NodeId peer) {
+		this.releases.connected(peer);
 		this.replicas.values().forEach((replica) -> replica.command((core) -> core.reconnected(peer)));
 	}
 

@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.LogInstances.Member;
 import io.omnipaxos.node.wire.ForeignText;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes this instance into the table of instances, and tells the logs who else is there.
@@ -40,6 +40,9 @@ final class Roster {
 
 	/** The instance has stopped because of a lost history, which the value describes. */
 	private static final String LOST = "lost";
+
+	/** Its value is the number of the instance's {@link Release}. */
+	private static final String RELEASE = "release";
 
 	private static final long KEEP_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
@@ -69,6 +72,9 @@ final class Roster {
 	}
 
 	void renew(SharedStorage storage) {
+		if (this.instances.isEmpty()) {
+			storage.instances().stream().filter(Instance::isRunning).forEach(Roster::checkRelease);
+		}
 		long validUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Instance.LEASE_MILLIS);
 		storage.renew(this.self, this.name, facts());
 		List<Instance> found = storage.instances();
@@ -81,8 +87,29 @@ final class Roster {
 			.forEach((gone) -> storage.remove(gone.id()));
 	}
 
+	/** The instance that comes later gives way, so that the running ones keep serving. */
+	private static void checkRelease(Instance other) {
+		String objection = Release.objectionTo("Instance " + ForeignText.of(other.name()), releaseOf(other));
+		if (objection != null) {
+			throw new IllegalStateException(objection + ". " + Release.REMEDY);
+		}
+	}
+
+	private static int releaseOf(Instance instance) {
+		return Release.of(instance.facts().get(RELEASE));
+	}
+
+	/** Returns the lowest release of the running instances. For any thread. */
+	int lowestRelease() {
+		return this.instances.stream()
+			.filter(Instance::isRunning)
+			.mapToInt(Roster::releaseOf)
+			.min()
+			.orElse(Release.PREVIOUS);
+	}
+
 	private Map<String, String> facts() {
-		Map<String, String> facts = new TreeMap<>();
+		Map<String, String> facts = new TreeMap<>(Map.of(RELEASE, Integer.toString(Release.CURRENT)));
 		for (DefaultReplicatedLog<?> log : this.logs) {
 			Replica replica = log.replica();
 			if (replica == null || replica.view().failure() == null) {
@@ -176,7 +203,7 @@ final class Roster {
 	/** Leaves a report for the other instances, and for those that start later. */
 	void leave(SharedStorage storage, HistoryLostException loss) {
 		withdraw();
-		storage.renew(this.self, this.name, Map.of(LOST, loss.summary()));
+		storage.renew(this.self, this.name, Map.of(LOST, loss.summary(), RELEASE, Integer.toString(Release.CURRENT)));
 	}
 
 	/** A time of the storage, and the value of {@link System#nanoTime()} at it. */

@@ -11,10 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
@@ -36,17 +32,21 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.Transport.LocalNode;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.ClockAnswer;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.LogInstances;
 import io.omnipaxos.node.internal.server.LogInstances.Member;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Answers a node as the only voter of its cluster would, from a storage that all
  * instances share. It has two threads with a connection each, for any number of logs.
  * Thread-safe.
  */
-public final class SharedTransport implements Transport {
+public final class SharedTransport implements Transport, Release.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(SharedTransport.class);
 
@@ -250,6 +250,12 @@ public final class SharedTransport implements Transport {
 			throw new IllegalStateException("This node has not been started");
 		}
 		return now.loop().nextLengths();
+	}
+
+	@Override
+	public int lowestRelease() {
+		Running now = this.running;
+		return (now != null) ? now.roster().lowestRelease() : Release.PREVIOUS;
 	}
 
 	/** Describes the lost histories that any instance has found in the last day. */

@@ -20,6 +20,7 @@ import io.omnipaxos.node.internal.log.Pulse;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaEvents;
 import io.omnipaxos.node.internal.log.ReplicaStops;
+import io.omnipaxos.node.internal.release.Release;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ class NoThreadsTests {
 
 	@BeforeEach
 	void start() {
-		this.log.starting(this.replica);
+		this.log.starting(this.replica, () -> Release.CURRENT);
 		this.replica.start();
 		this.ticks.start((count) -> {
 			this.replica.tick(count);
