@@ -141,8 +141,8 @@ class ModuleRulesTests {
 		List<String> rooms = KNOWN_ROOMS.get(module);
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
 		String[] allowed = Stream
-			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..", "io.omnipaxos.node.internal.release"),
-					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
+			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..",
+					"io.omnipaxos.node.internal.release"), SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()
 			.should(dependOnClassesThat(
