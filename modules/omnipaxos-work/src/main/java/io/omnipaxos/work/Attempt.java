@@ -300,6 +300,8 @@ final class Attempt {
 		Failure failure = Failure.of(thrown);
 		logger.warn("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
 				this.journal.work.label(), attempt, ForeignText.of(failure.reason()), isNew(failure) ? thrown : null);
+		IncidentReport.send(this.journal, this.name, attempt,
+				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun), thrown);
 		if (!this.options.isLast(attempt, thrown)) {
 			Step waiting = Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses());
 			this.journal.store(this.branch, this.name, waiting);

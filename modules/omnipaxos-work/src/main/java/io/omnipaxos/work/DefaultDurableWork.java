@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
@@ -16,19 +14,18 @@ import io.omnipaxos.work.UserCommand.Expire;
 import io.omnipaxos.work.UserCommand.Retry;
 import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Inspection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the table of the works. */
-final class DefaultDurableWork implements DurableWork {
+final class DefaultDurableWork implements DurableWork, Inspection.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(DefaultDurableWork.class);
 
 	/** An entry has less than this besides its command. */
 	private static final int ENTRY_OVERHEAD = 128;
-
-	private static final int RETRIES_AT_ONCE = 100;
 
 	private final Replicated<WorkTable> table;
 
@@ -163,25 +160,17 @@ final class DefaultDurableWork implements DurableWork {
 
 	@Override
 	public CompletableFuture<Integer> retry(WorkFilter filter) {
-		List<WorkFilter> filters = (filter.state() != null) ? List.of(filter)
-				: Stream.of(State.FAILED, State.STUCK).map(filter::inState).toList();
-		if (filter.state() != null && !Set.of(State.FAILED, State.STUCK, State.WAITING).contains(filter.state())) {
-			throw new IllegalArgumentException(
-					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
-		}
-		return this.calls.forCaller(this.calls
-			.read((reports) -> filters.stream().flatMap(reports::ids).filter((id) -> !reports.isGivenUp(id)).toList())
-			.thenCompose(this::retryAll));
+		return inspection().retry(filter, null);
 	}
 
-	private CompletableFuture<Integer> retryAll(List<String> ids) {
-		CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-		for (int next = 0; next < ids.size(); next += RETRIES_AT_ONCE) {
-			List<String> part = ids.subList(next, Math.min(next + RETRIES_AT_ONCE, ids.size()));
-			done = done.thenCompose((before) -> CompletableFuture
-				.allOf(part.stream().map(this::retry).toArray(CompletableFuture<?>[]::new)));
-		}
-		return done.thenApply((all) -> ids.size());
+	@Override
+	public CompletableFuture<Integer> cancelAll(WorkFilter filter) {
+		return inspection().cancel(filter, null);
+	}
+
+	@Override
+	public Inspector inspection() {
+		return new Inspector(this, this.calls, this.setup);
 	}
 
 	@Override

@@ -109,6 +109,17 @@ public interface DurableWork {
 	 */
 	CompletableFuture<Void> cancel(String id);
 
+	/**
+	 * Cancels many workflows.
+	 * @param filter selects them; without a state, among those that have failed or are
+	 * stuck
+	 * @return future of their number, which completes once that is decided for all
+	 * @throws IllegalArgumentException if the filter selects workflows that have ended
+	 */
+	default CompletableFuture<Integer> cancelAll(WorkFilter filter) {
+		throw unsupported();
+	}
+
 	/** Returns the status of a workflow, or nothing if it is not known, or no longer. */
 	CompletableFuture<Optional<WorkStatus>> status(String id);
 

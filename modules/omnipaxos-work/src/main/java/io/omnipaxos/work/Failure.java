@@ -52,11 +52,7 @@ record Failure(String reason, List<String> classes) {
 	}
 
 	private static String cut(Throwable thrown) {
-		String text = thrown.toString();
-		if (text.length() <= MAX_MESSAGE) {
-			return text;
-		}
-		return text.substring(0, MAX_MESSAGE - (Character.isLowSurrogate(text.charAt(MAX_MESSAGE)) ? 1 : 0));
+		return Texts.cut(thrown.toString(), MAX_MESSAGE);
 	}
 
 	static Failure parse(String text) {

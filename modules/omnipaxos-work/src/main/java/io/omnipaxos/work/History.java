@@ -22,7 +22,13 @@ final class History {
 	/** How many messages of each name were left, in the same order. */
 	private final Map<String, Map<String, Long>> unread = new LinkedHashMap<>();
 
+	private final EndedValues values = new EndedValues();
+
 	private int steps;
+
+	EndedValues values() {
+		return this.values;
+	}
 
 	/** Notes the messages that a work has left at its end. */
 	void addUnread(Work work) {
@@ -40,6 +46,7 @@ final class History {
 	}
 
 	void add(Work work) {
+		this.values.add(work);
 		if (work.steps.isEmpty()) {
 			return;
 		}

@@ -115,7 +115,8 @@ record Reports(WorkTable table, long now) {
 	WorkStatus status(String id) {
 		Work work = this.table.work(id);
 		Set<String> overdue = this.table.overdue().get(id);
-		Instant since = Instant.ofEpochMilli(work.since);
+		Instant since = Instant
+			.ofEpochMilli((work.state == State.STUCK && work.stuckSince != null) ? work.stuckSince : work.since);
 		if (overdue != null) {
 			return new WorkStatus(id, work.method, State.STUCK, overdue.iterator().next(), since,
 					"has been running for more than %s minutes, and has no timeout"

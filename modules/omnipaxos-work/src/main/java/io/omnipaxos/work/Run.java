@@ -110,12 +110,14 @@ final class Run {
 		Failure failure = Failure.of(thrown);
 		if (!this.journal.isCancelling() && this.journal.method.isUndoneBy(failure)) {
 			logger.warn("The workflow '{}' failed, and is undone", this.work.label(), thrown);
+			IncidentReport.send(this.journal, thrown);
 			return cancel(failure);
 		}
 		if (main.failing) {
 			reportFailedBranch(main, failure, thrown);
 			return pause();
 		}
+		IncidentReport.send(this.journal, thrown);
 		Next next = fail(outcome(failure), failedSteps());
 		logger.warn("The workflow '{}' failed", this.work.label(), thrown);
 		return next;
@@ -142,6 +144,7 @@ final class Run {
 		Step known = this.work.steps().get(Names.FAILED_BRANCH);
 		boolean reported = known != null && known.isWaiting() && failure.reason().equals(known.text());
 		if (!reported && !this.journal.isCancelling()) {
+			IncidentReport.send(this.journal, thrown);
 			this.journal.store(main, Names.FAILED_BRANCH, Step.failedBranch(failure.reason()));
 			logger.warn("A branch of the workflow '{}' failed. The other branches continue", this.work.label(), thrown);
 		}

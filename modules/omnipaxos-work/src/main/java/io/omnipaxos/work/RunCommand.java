@@ -51,6 +51,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 		public Next applyTo(WorkTable table, Applied at) {
 			Work work = table.work(this.id, this.turn);
 			if (work == null) {
+				IncidentReport.receive(this, table, at);
 				return Next.STOP;
 			}
 			work.runBy(this.code);

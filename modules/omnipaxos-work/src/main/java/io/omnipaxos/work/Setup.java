@@ -10,7 +10,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
+import io.omnipaxos.core.model.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of a node, and what their runs share for as long as its runner exists. */
@@ -37,6 +40,12 @@ final class Setup {
 	final AwaitedTypes types = new AwaitedTypes(this);
 
 	volatile Values values = Values.DEFAULT;
+
+	/** Returns the name by which operators know a node. */
+	volatile Function<NodeId, String> nodeNames = NodeId::toString;
+
+	/** Returns that of this node. */
+	volatile Supplier<String> instance = () -> "";
 
 	volatile StepTracing tracing = StepTracing.NONE;
 

@@ -130,6 +130,11 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return isWaiting() && this.attempts >= MANY_ATTEMPTS;
 	}
 
+	/** The same, also while its next attempt is due or running. */
+	boolean hasFailedOften() {
+		return (isWaiting() || this.phase == Phase.DUE) && this.attempts >= MANY_ATTEMPTS;
+	}
+
 	/** Returns whether an attempt has begun, whose end is not stored. */
 	boolean isRunning() {
 		return this.phase == Phase.DUE && this.millis == NEVER;

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.objects.internal.shape.NotCompared;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.WorkStatus.State;
@@ -53,6 +54,14 @@ final class Work {
 
 	/** When it came to this state. */
 	long since;
+
+	/** When it was started, or {@code null} if an older release has applied that. */
+	@NotCompared
+	@Nullable Long started;
+
+	/** When it got stuck. Unlike its state, that outlasts the attempts that fail. */
+	@NotCompared
+	@Nullable Long stuckSince;
 
 	/** Number of the worker that has it. */
 	long worker = NONE;
@@ -111,6 +120,7 @@ final class Work {
 		work.method = method;
 		work.argument = argument;
 		work.trace = trace;
+		work.started = at.time().toEpochMilli();
 		work.key = "%x-%x".formatted(at.token(), at.seed());
 		return work;
 	}
@@ -164,6 +174,23 @@ final class Work {
 			this.steps.replaceAll((name, step) -> step.unordered());
 			this.code = release;
 		}
+	}
+
+	void change(State next, Applied at) {
+		this.state = next;
+		this.since = at.time().toEpochMilli();
+		if (next == State.STUCK) {
+			this.stuckSince = Objects.requireNonNullElse(this.stuckSince, this.since);
+		}
+		else if (this.stuckSince != null && (next == State.FAILED || hasEnded() || !repeatsOften())) {
+			this.stuckSince = null;
+		}
+	}
+
+	private boolean repeatsOften() {
+		return this.steps.entrySet()
+			.stream()
+			.anyMatch((step) -> step.getValue().hasFailedOften() && !Names.isInternal(step.getKey()));
 	}
 
 	boolean hasEnded() {

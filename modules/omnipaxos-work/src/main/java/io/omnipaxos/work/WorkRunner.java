@@ -74,6 +74,8 @@ public final class WorkRunner {
 		this.locks = locks;
 		this.setup = new Setup(clock);
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
+		this.setup.nodeNames = node::nameOf;
+		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.work = new DefaultDurableWork(table, this.setup, node.config().server().limits().maxEntryBytes());
 	}
 

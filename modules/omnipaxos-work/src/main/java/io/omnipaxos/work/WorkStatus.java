@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param step what it waits for, an answer if there is one among several; a step that has
  * been running for more than a second or two; or else the last step that has ended.
  * {@code null} if there is none
- * @param since when it came to this state
+ * @param since when it came to this state; further attempts of a stuck workflow do not
+ * change it
  * @param reason why it waits or failed, with the names of all steps if it waits for
  * several; the messages that it has not read, if it has ended; or {@code null}
  * @since 0.1.0

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.objects.internal.shape.NotCompared;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.WorkEvent.Assigned;
 import io.omnipaxos.work.WorkEvent.Ended;
@@ -76,6 +77,9 @@ final class WorkTable {
 
 	private long lengthOfEnded;
 
+	@NotCompared
+	private final Incidents incidents = new Incidents();
+
 	WorkTable() {
 		this(Limits.DEFAULT);
 	}
@@ -119,6 +123,10 @@ final class WorkTable {
 
 	Queue<String> ended() {
 		return this.ended;
+	}
+
+	Incidents incidents() {
+		return this.incidents;
 	}
 
 	History history() {
@@ -242,16 +250,16 @@ final class WorkTable {
 			.orElse(null);
 		if (least == null) {
 			leaveGate(id, work);
-			change(work, State.STUCK, at);
+			work.change(State.STUCK, at);
 			this.unassigned.add(id);
 			return false;
 		}
 		Gate gate = this.gates.get(work.method);
 		if (gate != null && !gate.passes(id, work.cancelling)) {
-			change(work, State.WAITING, at);
+			work.change(State.WAITING, at);
 			return false;
 		}
-		change(work, State.RUNNING, at);
+		work.change(State.RUNNING, at);
 		least.getValue().works().add(id);
 		work.worker = least.getKey();
 		this.latest = work.worker;
@@ -301,16 +309,11 @@ final class WorkTable {
 		work.worker = Work.NONE;
 	}
 
-	private static void change(Work work, State state, Applied at) {
-		work.state = state;
-		work.since = at.time().toEpochMilli();
-	}
-
 	/** Has a work wait until one of its steps is woken. */
 	void pause(String id, Work work, Applied at) {
 		work.failedAt = work.waitsAfterFailure() ? work.worker : Work.NONE;
 		release(id, work);
-		change(work, work.keepsFailing() ? State.STUCK : State.WAITING, at);
+		work.change(work.keepsFailing() ? State.STUCK : State.WAITING, at);
 		if (work.state == State.STUCK) {
 			this.stuck.add(id);
 		}
@@ -360,7 +363,7 @@ final class WorkTable {
 	void end(String id, Work work, State state, @Nullable String outcome, Applied at) {
 		work.failedAt = (state == State.FAILED) ? work.worker : Work.NONE;
 		release(id, work);
-		change(work, state, at);
+		work.change(state, at);
 		work.outcome = outcome;
 		work.starts = null;
 		if (state == State.FAILED) {
@@ -393,6 +396,7 @@ final class WorkTable {
 
 	private void keepOnlyOutcome(String id, Work work, Applied at) {
 		this.history.add(work);
+		this.incidents.ended(id);
 		work.steps.clear();
 		work.argument = "";
 		work.trace = null;
@@ -432,6 +436,7 @@ final class WorkTable {
 		int freed = work(id).length;
 		this.ended.remove(id);
 		this.works.remove(id);
+		this.incidents.forget(id);
 		this.length -= freed;
 		this.lengthOfEnded -= freed;
 	}

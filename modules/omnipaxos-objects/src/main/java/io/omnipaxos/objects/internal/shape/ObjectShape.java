@@ -61,7 +61,8 @@ final class ObjectShape extends Shape {
 		}
 		boolean elsewhere = usual != null && !shape.isValue()
 				&& this.parts.values().stream().anyMatch((part) -> part.usual() == usual);
-		this.parts.put(field.getName(), new Part(field, shape, elsewhere ? null : usual));
+		this.parts.put(field.getName(),
+				new Part(field, shape, elsewhere ? null : usual, !field.isAnnotationPresent(NotCompared.class)));
 	}
 
 	/** Records that objects of this type may refer to others of the same type. */
@@ -266,7 +267,7 @@ final class ObjectShape extends Shape {
 		digest.later(this, object);
 		long sum = 1;
 		for (Part part : this.parts.values()) {
-			sum = part.shape().isValue() ? 31 * sum + digest.of(part.shape(), part.of(object)) : sum;
+			sum = part.shape().isValue() ? 31 * sum + part.digest(object, digest) : sum;
 		}
 		return Digest.mix(sum);
 	}
@@ -274,7 +275,7 @@ final class ObjectShape extends Shape {
 	long digestParts(Object object, Digest digest) {
 		long sum = this.parts.size();
 		for (Part part : this.parts.values()) {
-			sum = 31 * sum + digest.of(part.shape(), part.of(object));
+			sum = 31 * sum + part.digest(object, digest);
 		}
 		return Digest.mix(sum);
 	}
@@ -294,8 +295,13 @@ final class ObjectShape extends Shape {
 	 * @param field the field
 	 * @param shape shape of its values
 	 * @param usual value that the constructor sets in every object, or {@code null}
+	 * @param compared whether it counts in digests
 	 */
-	private record Part(Field field, Shape shape, @Nullable Object usual) {
+	private record Part(Field field, Shape shape, @Nullable Object usual, boolean compared) {
+
+		long digest(Object object, Digest digest) {
+			return this.compared ? digest.of(this.shape, of(object)) : 0;
+		}
 
 		@Nullable Object of(Object object) {
 			return get(this.field, object);

@@ -1,0 +1,135 @@
+package io.omnipaxos.work;
+
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.omnipaxos.work.Step.Phase;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.WorkRow;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out why works fail. For the thread of a query. */
+record Diagnosis(Reports reports) {
+
+	/** Limits the search in a family, which may have thousands of generations. */
+	private static final int MAX_RELATIVES = 10_000;
+
+	private static final int MAX_GENERATIONS = 20;
+
+	/** Numbers and ids, in which the reasons for one cause differ. */
+	private static final Pattern VARIABLE = Pattern.compile("\\b[a-f]*+\\d[\\w-]*+|\\d++");
+
+	private WorkTable table() {
+		return this.reports.table();
+	}
+
+	/** Returns the ids of all works that may have a {@link #trouble}. */
+	Stream<String> suspects() {
+		return Stream
+			.concat(Stream.of(State.FAILED, State.STUCK).map(WorkFilter.ALL::inState).flatMap(this.reports::ids),
+					table().incidents().ids())
+			.distinct();
+	}
+
+	/** Returns why a work has failed, is stuck, or repeats a step. */
+	Optional<Trouble> trouble(WorkStatus status) {
+		if (table().work(status.id()).hasEnded()) {
+			return Optional.empty();
+		}
+		Origin origin = origin(status).orElse(null);
+		if (origin != null) {
+			Incident incident = origin.dated().incident();
+			StackTrace stack = table().incidents().stack(incident);
+			String line = (stack != null) ? stack.line() : null;
+			String place = (line != null) ? line : status.method() + incident.step();
+			return Optional.of(new Trouble(status, Texts.digest(incident.root().split(":", 2)[0] + place),
+					incident.root(), line, Instant.ofEpochMilli(origin.dated().since())));
+		}
+		if (status.state() != State.FAILED && status.state() != State.STUCK) {
+			return Optional.empty();
+		}
+		String reason = String.valueOf(status.reason());
+		String key = Texts.digest(status.method() + VARIABLE.matcher(reason).replaceAll(""));
+		return Optional.of(new Trouble(status, key, reason, null, status.since()));
+	}
+
+	/** Returns the exception behind a status, through failed steps and children. */
+	Optional<Origin> origin(WorkStatus status) {
+		Work work = table().work(status.id());
+		boolean active = !work.hasEnded() && work.state != State.FAILED;
+		if (table().unassigned().contains(status.id()) || table().overdue().containsKey(status.id())) {
+			return Optional.empty();
+		}
+		return latest(status.id(),
+				(one) -> one.step().equals(Work.METHOD) && one.explains(status.reason())
+						&& status.state() != State.RUNNING && status.state() != State.WAITING)
+			.or(() -> latest(status.id(), (one) -> active && isRepeated(work.steps.get(one.step()), one)))
+			.map((first) -> follow(first, MAX_GENERATIONS));
+	}
+
+	private static boolean isRepeated(@Nullable Step step, Incident incident) {
+		return step != null && (step.isWaiting() || step.phase() == Phase.DUE) && incident.explains(step.text());
+	}
+
+	private Origin follow(Origin origin, int generations) {
+		String step = origin.dated().incident().failedStep();
+		if (step == null || generations == 0) {
+			return origin;
+		}
+		String child = Names.ofChild(origin.id(), step);
+		String outcome = this.reports.find(child).map((work) -> work.outcome).orElse(null);
+		return latest(origin.id(), (one) -> one.step().equals(step))
+			.or(() -> latest(child, (one) -> one.step().equals(Work.METHOD) && one.explains(outcome))
+				.map((next) -> follow(next, generations - 1)))
+			.orElse(origin);
+	}
+
+	private Optional<Origin> latest(String id, Predicate<Incident> wanted) {
+		return table().incidents().latest(id, wanted).map((dated) -> new Origin(id, dated));
+	}
+
+	WorkRow row(String id) {
+		Work work = table().work(id);
+		WorkStatus status = this.reports.status(id);
+		Optional<Trouble> trouble = trouble(status);
+		return new WorkRow(id, status.method(), status.state().name(), status.step(), status.since(), status.reason(),
+				(work.started != null) ? Instant.ofEpochMilli(work.started) : null,
+				trouble.map(Trouble::cause).orElse(null), trouble.map(Trouble::since).orElse(null),
+				(work.state == State.WAITING || work.state == State.RUNNING) ? blocker(work) : null);
+	}
+
+	/** A parent only waits for a failed child if that has to be undone. */
+	private @Nullable String blocker(Work work) {
+		Queue<String> ids = new ArrayDeque<>(work.children());
+		for (int seen = 0; seen < MAX_RELATIVES && !ids.isEmpty(); seen++) {
+			String id = ids.remove();
+			Work child = table().work(id);
+			if (child.state == State.STUCK || child.stuckSince != null || table().overdue().containsKey(id)
+					|| (child.state == State.FAILED && child.cancelling)) {
+				return id;
+			}
+			if (child.state != State.FAILED) {
+				ids.addAll(child.children());
+			}
+		}
+		return null;
+	}
+
+	/** An incident, and the id of the work that has it. */
+	record Origin(String id, Incidents.Dated dated) {
+	}
+
+	/**
+	 * Why a work fails.
+	 *
+	 * @param cause is the same for works that fail in the same way
+	 */
+	record Trouble(WorkStatus status, String cause, String reason, @Nullable String line, Instant since) {
+	}
+
+}

@@ -1,0 +1,61 @@
+package io.omnipaxos.work;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The beginnings of the arguments and the steps' results of the works that have ended
+ * last. Like the rest of the {@link History}, they are no part of the state.
+ */
+final class EndedValues {
+
+	private static final int MAX_VALUE = 1000;
+
+	private static final int MAX_LENGTH = 2 << 20;
+
+	/** About what an entry of a map takes. */
+	private static final int OVERHEAD = 100;
+
+	/** By the keys of the works, the oldest first. */
+	private final Map<String, Map<String, String>> works = new LinkedHashMap<>();
+
+	private int length;
+
+	void add(Work work) {
+		Map<String, String> values = values(work);
+		values.replaceAll((name, value) -> Texts.abbreviate(value, MAX_VALUE));
+		Map<String, String> replaced = this.works.put(work.key, values);
+		this.length += length(values) - ((replaced != null) ? length(replaced) : 0);
+		Iterator<Map<String, String>> oldest = this.works.values().iterator();
+		while (this.length > MAX_LENGTH) {
+			this.length -= length(oldest.next());
+			oldest.remove();
+		}
+	}
+
+	/**
+	 * Returns the results of a work by the names of their steps, and its argument under
+	 * {@link Work#METHOD}.
+	 */
+	Map<String, String> of(Work work) {
+		return work.argument.isEmpty() ? this.works.getOrDefault(work.key, Map.of()) : values(work);
+	}
+
+	private static Map<String, String> values(Work work) {
+		Map<String, String> values = new HashMap<>();
+		work.steps.forEach((name, step) -> {
+			if (step.isDone() && step.text() != null) {
+				values.put(name, step.text());
+			}
+		});
+		values.put(Work.METHOD, work.argument);
+		return values;
+	}
+
+	private static int length(Map<String, String> values) {
+		return values.values().stream().mapToInt((value) -> OVERHEAD + value.length()).sum();
+	}
+
+}

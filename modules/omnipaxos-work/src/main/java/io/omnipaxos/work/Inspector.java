@@ -1,0 +1,213 @@
+package io.omnipaxos.work;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.omnipaxos.work.Diagnosis.Trouble;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Inspection;
+import io.omnipaxos.work.internal.WorkDetails;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes many works. It does that in parts, because no command is applied
+ * while a query runs.
+ *
+ * @param work changes a single work
+ */
+record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspection {
+
+	private static final int IN_ONE_QUERY = 500;
+
+	private static final int CHANGES_AT_ONCE = 100;
+
+	@Override
+	public CompletableFuture<List<Cause>> causes(int most) {
+		return this.calls.readLocal((reports) -> new Diagnosis(reports).suspects().toList())
+			.thenCompose((ids) -> readEach(ids, (reports, id) -> new Diagnosis(reports).trouble(reports.status(id))))
+			.thenApply((troubles) -> troubles.stream()
+				.collect(Collectors.groupingBy(Trouble::cause, TreeMap::new, Collectors.toList()))
+				.values()
+				.stream()
+				.sorted(Comparator.comparingInt((group) -> -group.size()))
+				.limit(most)
+				.map(Inspector::cause)
+				.toList());
+	}
+
+	private static Cause cause(List<Trouble> group) {
+		Trouble first = Collections.min(group,
+				Comparator.comparing(Trouble::since).thenComparing((one) -> one.status().id()));
+		List<State> states = group.stream().map((one) -> one.status().state()).toList();
+		int failed = Collections.frequency(states, State.FAILED);
+		int stuck = Collections.frequency(states, State.STUCK);
+		return new Cause(first.cause(), first.reason(), first.line(),
+				group.stream().map((one) -> one.status().method()).distinct().sorted().toList(), failed, stuck,
+				group.size() - failed - stuck, first.since(), first.status().id());
+	}
+
+	@Override
+	public CompletableFuture<Listing> latest(Selection selection, int skipped, int most) {
+		WorkFilter filter = filter(selection);
+		String cause = selection.cause();
+		return this.calls.readLocal((reports) -> candidates(reports, filter, cause).toList())
+			.thenCompose((ids) -> readEach(ids,
+					(reports, id) -> Optional.of(reports.table().work(id))
+						.filter((one) -> hasCause(reports, id, cause))
+						.map((one) -> Map.entry(id, Objects.requireNonNullElse(one.started, one.since)))))
+			.thenCompose((found) -> readEach(page(found, skipped, most),
+					(reports, id) -> Optional.of(new Diagnosis(reports).row(id)))
+				.thenApply((rows) -> new Listing(found.size(), rows)));
+	}
+
+	private static List<String> page(List<Map.Entry<String, Long>> times, int skipped, int most) {
+		return times.stream()
+			.sorted(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey).reversed())
+			.skip(skipped)
+			.limit(most)
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	private static WorkFilter filter(Selection selection) {
+		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(selection.prefix(), ""));
+		filter = (selection.state() != null) ? filter.inState(State.valueOf(selection.state())) : filter;
+		filter = (selection.method() != null) ? filter.ofMethod(selection.method()) : filter;
+		return (selection.step() != null) ? filter.atStep(selection.step()) : filter;
+	}
+
+	private static Stream<String> candidates(Reports reports, WorkFilter filter, @Nullable String cause) {
+		return (cause == null) ? reports.ids(filter)
+				: reports.ids(filter).filter(new Diagnosis(reports).suspects().collect(Collectors.toSet())::contains);
+	}
+
+	private static boolean hasCause(Reports reports, String id, @Nullable String cause) {
+		return cause == null || new Diagnosis(reports).trouble(reports.status(id))
+			.filter((one) -> one.cause().equals(cause))
+			.isPresent();
+	}
+
+	@Override
+	public CompletableFuture<Optional<WorkDetails>> details(String id, boolean values) {
+		return this.calls.readLocal((reports) -> reports.find(id)
+			.map((found) -> new WorkPage(reports, id, values).details(this.setup.nodeNames)));
+	}
+
+	@Override
+	public CompletableFuture<Integer> retry(Selection selection) {
+		return retry(filter(selection), selection.cause());
+	}
+
+	CompletableFuture<Integer> retry(WorkFilter filter, @Nullable String cause) {
+		if (filter.state() != null && !Set.of(State.FAILED, State.STUCK, State.WAITING).contains(filter.state())) {
+			throw new IllegalArgumentException(
+					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
+		}
+		return changeAll(filter, (reports, id) -> !reports.isGivenUp(id), cause,
+				(id) -> this.work.retry(id).thenApply((done) -> true));
+	}
+
+	@Override
+	public CompletableFuture<Integer> cancel(Selection selection) {
+		return cancel(filter(selection), selection.cause());
+	}
+
+	CompletableFuture<Integer> cancel(WorkFilter filter, @Nullable String cause) {
+		if (filter.state() == State.DONE || filter.state() == State.CANCELLED) {
+			throw new IllegalArgumentException("Workflows that have ended can't be cancelled: " + filter);
+		}
+		return changeAll(filter, (reports, id) -> true, cause, (id) -> this.calls
+			.unlessRefused(this.work.cancel(id).thenApply((done) -> true), id, Work::hasEnded, false));
+	}
+
+	/**
+	 * Without a state or a cause, only works that have failed or are stuck are changed.
+	 */
+	private CompletableFuture<Integer> changeAll(WorkFilter filter, BiPredicate<Reports, String> applies,
+			@Nullable String cause, Function<String, CompletableFuture<Boolean>> change) {
+		List<WorkFilter> filters = (filter.state() != null || cause != null) ? List.of(filter)
+				: List.of(filter.inState(State.FAILED), filter.inState(State.STUCK));
+		return this.calls.forCaller(this.calls
+			.read((reports) -> filters.stream().flatMap((one) -> candidates(reports, one, cause)).toList())
+			.thenCompose((ids) -> readEach(ids,
+					(reports, id) -> Optional.of(id)
+						.filter((same) -> applies.test(reports, id) && hasCause(reports, id, cause))))
+			.thenCompose((ids) -> inParts(ids, CHANGES_AT_ONCE, (part) -> all(part.stream().map(change).toList())))
+			.thenApply((changed) -> Collections.frequency(changed, true)));
+	}
+
+	private static <R> CompletableFuture<List<R>> all(List<CompletableFuture<R>> futures) {
+		return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+			.thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
+	}
+
+	/** Leaves out the works that are forgotten meanwhile. */
+	private <R> CompletableFuture<List<R>> readEach(List<String> ids, BiFunction<Reports, String, Optional<R>> query) {
+		return inParts(ids, IN_ONE_QUERY,
+				(part) -> this.calls.readLocal((reports) -> part.stream()
+					.filter(reports.table().works()::containsKey)
+					.flatMap((id) -> query.apply(reports, id).stream())
+					.toList()));
+	}
+
+	private <R> CompletableFuture<List<R>> inParts(List<String> ids, int size,
+			Function<List<String>, CompletableFuture<List<R>>> action) {
+		List<R> results = new ArrayList<>();
+		CompletableFuture<?> done = CompletableFuture.completedFuture(results);
+		for (int next = 0; next < ids.size(); next += size) {
+			List<String> part = ids.subList(next, Math.min(next + size, ids.size()));
+			done = done.thenCompose((before) -> this.calls.forCaller(action.apply(part))).thenAccept(results::addAll);
+		}
+		return done.thenApply((all) -> results);
+	}
+
+	@Override
+	public CompletableFuture<Expectation> expectation(String id, String name) {
+		return this.calls.forCaller(this.calls.after(id, () -> this.calls.read((reports) -> {
+			Work found = reports.work(id);
+			boolean reached = found.hasEnded() || found.steps.containsKey(Names.ofReceipt(name, 1))
+					|| (found.steps.containsKey(name) && !found.step(name).isEarlyAnswer());
+			return new Position(found.method, reached,
+					found.waiting()
+						.map((step) -> (step.getValue().kind() == Kind.MESSAGE) ? Names.ofMessage(step.getKey())
+								: step.getKey())
+						.toList());
+		}))).thenApply((position) -> position.expects(name, this.setup.methods.get(position.method())));
+	}
+
+	/**
+	 * Where a work is with regard to a name.
+	 *
+	 * @param waits the names that it waits for
+	 */
+	private record Position(String method, boolean reached, List<String> waits) {
+
+		Expectation expects(String name, @Nullable BeanMethod code) {
+			Predicate<String> declared = (one) -> code != null && !DeclaredTypes.of(code, one).isEmpty();
+			return (this.reached || declared.test(name)) ? new Expectation(true, null)
+					: new Expectation(false,
+							this.waits.stream()
+								.filter(declared)
+								.filter((one) -> Misspelling.isOf(name, one))
+								.findFirst()
+								.orElse(null));
+		}
+
+	}
+
+}

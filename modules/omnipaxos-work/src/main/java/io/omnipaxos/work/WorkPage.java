@@ -1,0 +1,144 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.WorkDetails;
+import io.omnipaxos.work.internal.WorkDetails.FailedAttempt;
+import io.omnipaxos.work.internal.WorkDetails.StepRow;
+import org.jspecify.annotations.Nullable;
+
+/** Collects all about one work. For the thread of a query. */
+final class WorkPage {
+
+	private static final int MAX_STEPS = 200;
+
+	private static final int MAX_VALUE = 4000;
+
+	private final Reports reports;
+
+	private final WorkTable table;
+
+	private final Diagnosis diagnosis;
+
+	private final String id;
+
+	private final Work work;
+
+	private final boolean showsValues;
+
+	private final Map<String, String> values;
+
+	WorkPage(Reports reports, String id, boolean showsValues) {
+		this.reports = reports;
+		this.table = reports.table();
+		this.diagnosis = new Diagnosis(reports);
+		this.id = id;
+		this.work = reports.work(id);
+		this.showsValues = showsValues;
+		this.values = this.table.history().values().of(this.work);
+	}
+
+	WorkDetails details(Function<NodeId, String> names) {
+		List<StepStatus> steps = this.reports.steps(this.id);
+		List<StepRow> timeline = timeline(steps);
+		Work.Parent parent = (this.table.parent(this.work) != null) ? this.work.parent : null;
+		return new WorkDetails(this.diagnosis.row(this.id),
+				Optional.ofNullable(this.table.workers().get(this.work.worker))
+					.flatMap(Worker::node)
+					.map(names)
+					.orElse(null),
+				(parent != null) ? parent.id() : null, shown(this.values.get(Work.METHOD)),
+				(this.work.state == State.DONE) ? shown(this.work.outcome) : null,
+				this.diagnosis.origin(this.reports.status(this.id))
+					.map((one) -> attempt(one.id(), one.dated()))
+					.orElse(null),
+				this.table.incidents().of(this.id).stream().map((one) -> attempt(this.id, one)).toList(), timeline,
+				steps.size() - timeline.size());
+	}
+
+	/**
+	 * Of many steps, those that fail are shown first, then the open and the latest ones.
+	 */
+	private List<StepRow> timeline(List<StepStatus> steps) {
+		Set<StepStatus> shown = steps.stream()
+			.sorted(Comparator.comparingInt(this::urgency).thenComparing(StepStatus::since).reversed())
+			.limit(MAX_STEPS)
+			.collect(Collectors.toSet());
+		return steps.stream().filter(shown::contains).map(this::row).toList();
+	}
+
+	private int urgency(StepStatus step) {
+		if (step.state() == State.DONE) {
+			return 0;
+		}
+		return (step.state() == State.FAILED || step.attempts() > 0
+				|| this.table.stuck().contains(Names.ofChild(this.id, step.name()))) ? 2 : 1;
+	}
+
+	private StepRow row(StepStatus status) {
+		String name = status.name();
+		Map<String, Step> steps = this.table.history().of(this.work);
+		Step step = steps.getOrDefault(name, Step.running(null, null));
+		boolean open = status.state() == State.WAITING || status.state() == State.RUNNING;
+		boolean waits = open && step.isWaiting();
+		boolean takes = waits && !this.work.cancelling;
+		String operation = (this.work.isUnreadable(name) || (takes && step.kind() == Kind.ANSWER)) ? "answer"
+				: (takes && step.kind() == Kind.MESSAGE) ? "send" : null;
+		String child = Names.ofChild(this.id, name);
+		return new StepRow(name, step.kind().name(), status.state().name(), status.attempts(),
+				began(status, step, steps), open ? null : status.since(),
+				(waits && step.end() != Step.NEVER) ? Instant.ofEpochMilli(step.end()) : null, status.reason(),
+				shown(this.values.get(name)),
+				(step.kind() == Kind.CHILD && this.reports.find(child).isPresent()) ? this.diagnosis.row(child) : null,
+				operation, (operation == null) ? null : operation.equals("send") ? Names.ofMessage(name) : name);
+	}
+
+	/**
+	 * A wait that has ended may have no duration, but it began when its predecessor
+	 * ended.
+	 */
+	private Instant began(StepStatus status, Step step, Map<String, Step> steps) {
+		Duration took = status.duration();
+		Step before = (step.isDone() && step.after() != null) ? steps.get(step.after()) : null;
+		Instant last = (took != null) ? status.since().minus(took)
+				: (before != null) ? Instant.ofEpochMilli(Math.min(before.time(), step.time())) : status.since();
+		return this.table.incidents()
+			.latest(this.id, (one) -> one.step().equals(status.name()))
+			.map((one) -> Instant.ofEpochMilli(one.since()))
+			.filter(last::isAfter)
+			.orElse(last);
+	}
+
+	private FailedAttempt attempt(String thrower, Incidents.Dated dated) {
+		Incident incident = dated.incident();
+		StackTrace stack = this.table.incidents().stack(incident);
+		List<String> lines = new ArrayList<>();
+		for (int cause = 0; cause < incident.messages().size(); cause++) {
+			lines.add(((cause > 0) ? "Caused by: " : "") + incident.messages().get(cause));
+			if (stack != null) {
+				stack.frames().get(cause).forEach((frame) -> lines.add("\t" + frame));
+			}
+		}
+		return new FailedAttempt(thrower, incident.step().equals(Work.METHOD) ? null : incident.step(),
+				incident.attempt(), Instant.ofEpochMilli(dated.time()), incident.millis(), incident.instance(),
+				incident.root(), (stack != null) ? stack.line() : null, lines);
+	}
+
+	private @Nullable String shown(@Nullable String stored) {
+		return (stored != null && this.showsValues)
+				? StoredJson.parse(Texts.abbreviate(stored, MAX_VALUE)).withoutClassesOfNumbers().json() : null;
+	}
+
+}
