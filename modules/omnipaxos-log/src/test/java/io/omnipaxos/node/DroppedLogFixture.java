@@ -43,9 +43,6 @@ abstract class DroppedLogFixture {
 	/** How often node 3 has asked the {@link #SLOW} node how it is. */
 	final AtomicInteger questions = new AtomicInteger();
 
-	/** Whether these questions are lost, and not those of other nodes. */
-	volatile boolean losesQuestions;
-
 	ClusterConfig found = this.cluster.config();
 
 	Duration replaceAfter = Duration.ofSeconds(10);
@@ -105,9 +102,6 @@ abstract class DroppedLogFixture {
 		if (envelope.from().value() == 3 && envelope.to().value() == SLOW
 				&& envelope.message() instanceof Question question && question.topic().equals("members")) {
 			this.questions.incrementAndGet();
-			if (this.losesQuestions) {
-				return true;
-			}
 		}
 		boolean ofNode = envelope.message() instanceof Question || envelope.message() instanceof Answer;
 		return envelope.to().value() == SLOW && this.lost.test(ofNode ? QUESTIONS : log);

@@ -106,8 +106,8 @@ final class AddedLogs {
 			return false;
 		}
 		this.context.survey().ask(this.context.others());
-		return this.context.awaitsAnswers(this.context.others()) || new LogHolders(this.context).isStored(log)
-				|| this.context.known().exists(log);
+		ClusterView view = this.context.view();
+		return view.awaits(view.others()) || view.isStored(log) || KnownLogs.exists(log, view.known());
 	}
 
 	/** Earlier answers may be outdated. */
@@ -139,7 +139,7 @@ final class AddedLogs {
 		// Other nodes may still have a log that the release of the members has dropped.
 		answers.keySet().retainAll(present.nodes());
 		if ((this.proposal == null || this.proposal.isOver())
-				&& this.context.readiness().obstacle(present, next, List.of(), answers) == null) {
+				&& this.context.readiness(answers).obstacle(present, next, List.of()) == null) {
 			this.proposal = this.context.propose(next, Payload.of(JSON.writeValueAsBytes(logs)));
 		}
 	}

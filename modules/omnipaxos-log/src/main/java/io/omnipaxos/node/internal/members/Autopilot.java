@@ -1,306 +1,150 @@
 package io.omnipaxos.node.internal.members;
 
-import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.Role;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.internal.members.NodeReport.LogReport;
-import io.omnipaxos.node.internal.members.NodeReport.Presence;
 import io.omnipaxos.node.internal.members.Readiness.Obstacle;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.node.internal.members.Survey.Answer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Keeps enough voters in a cluster whose nodes come and go. Each node records which
- * voters it can't reach. Each leader of a log asks all nodes, and makes the same
- * {@link VoterChoice}. The leader of the first log that all present and next voters have
- * then changes the members, and {@link LaterLogs} the other logs. Thread-safe, except for
- * the ticks.
+ * Decides how a cluster whose nodes come and go keeps enough voters. Each leader of a log
+ * asks all nodes, and makes the same {@link VoterChoice}. The leader of the first log
+ * that all present and next voters have then changes the members, and {@link LaterLogs}
+ * the other logs. A pure function.
+ *
+ * @param view what this node knows now
+ * @param rules how many voters there are, and when one is replaced
  */
-final class Autopilot {
-
-	private static final Logger logger = LoggerFactory.getLogger(Autopilot.class);
-
-	private static final Duration LONGEST_PERIOD = Duration.ofSeconds(1);
-
-	/** Time until a proposal shows in the status of its log, unless it was dropped. */
-	private static final Duration PROPOSING = Duration.ofSeconds(1);
+record Autopilot(ClusterView view, VoterRules rules) {
 
 	/**
-	 * An obstacle that passes within this time is not logged. A voter of an earlier
-	 * release waits no longer for a copy.
+	 * Returns what this node does next.
+	 * @param before view of the previous step, or {@code null} if this is the first
+	 * @param changing whether this node is changing the members already
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-	private final NodeId self;
-
-	private final VoterRules rules;
-
-	private final long periodNanos;
-
-	private final BooleanSupplier operated;
-
-	private final ChangeContext context;
-
-	private final MissedVoters missed = new MissedVoters();
-
-	private final Candidacy candidacy;
-
-	private final Repetitions repetitions = new Repetitions();
-
-	/** Set to an earlier time when a node reports that it stops. */
-	private volatile long dueNanos = System.nanoTime();
-
-	/** Set before the answers are read, so that a node that stops later waits. */
-	private volatile boolean choosing;
-
-	private volatile @Nullable Proposed proposed;
-
-	/** Whether the answers are from the time since which this node leads a log. */
-	private boolean asked;
-
-	/** The nodes that were stopping at the last choice. */
-	private Set<NodeId> stopping = Set.of();
-
-	private long unblockedNanos = System.nanoTime();
-
-	/**
-	 * Creates the autopilot of a node.
-	 * @param operated returns whether an operator is changing the members at this node
-	 */
-	Autopilot(NodeId self, VoterRules rules, BooleanSupplier operated, ChangeContext context) {
-		this.self = self;
-		this.rules = rules;
-		this.periodNanos = Math.min(LONGEST_PERIOD.toNanos(), rules.replaceAfter().toNanos() / 10);
-		this.operated = operated;
-		this.context = context;
-		this.candidacy = new Candidacy(self, rules, context, this.missed);
-		context.survey().attend(this::presence, this.candidacy::standing, () -> this.dueNanos = System.nanoTime());
+	Step next(@Nullable ClusterView before, boolean changing) {
+		if (!this.view.leads()) {
+			return Idle.CONTENT;
+		}
+		if (before == null || !before.leads()) {
+			return new Ask(List.of());
+		}
+		// Once a voter stops, the majority may depend on each other node. The answer and
+		// the connection of a node outlast the failure of its machine by some seconds.
+		List<NodeId> stopping = this.view.saying(Answer::stops);
+		if (stopping.stream().anyMatch((one) -> this.view.voters().contains(one) && !before.says(one, Answer::stops))) {
+			return new Ask(stopping);
+		}
+		return (changing || this.view.awaits(this.view.others())) ? Idle.WAITING : choose(this.view.present());
 	}
 
-	Candidacy candidacy() {
-		return this.candidacy;
-	}
-
-	private @Nullable Presence presence() {
-		return this.candidacy.isPresent() ? new Presence(this.candidacy.stops(), this.choosing || isChanging(),
-				this.missed.millis(), this.candidacy.offered()) : null;
-	}
-
-	/** A leader also completes a change that the previous one has begun. */
-	private boolean isChanging() {
-		return this.proposed != null || this.operated.getAsBoolean() || led().anyMatch((log) -> log.stopSign() != null);
-	}
-
-	private Stream<ReplicaStatus> led() {
-		return this.context.replicas()
-			.stream()
-			.map((replica) -> replica.view().status())
-			.filter((log) -> log.role().leads() && log.connectivity().leader());
-	}
-
-	void tick() {
-		settle();
-		this.candidacy.tick();
-		this.context.known().tick(this.candidacy.stops());
-		long now = System.nanoTime();
-		if (now - this.dueNanos < 0 && !this.candidacy.stops()) {
-			return;
+	private Step choose(ClusterConfig present) {
+		Candidates all = new Candidates(this.view, this.rules.replaceAfter());
+		Set<NodeId> voters = VoterChoice.next(all.voters(), all.others(), this.rules.voters()).orElse(null);
+		if (voters != null) {
+			return change(present, new ClusterConfig(present.next().configurationId(), List.copyOf(voters),
+					(voters.size() == present.nodes().size()) ? present.flexibleQuorum() : null));
 		}
-		this.dueNanos = now + this.periodNanos;
-		ClusterConfig present = this.context.present();
-		this.missed.note(present.nodes(), (voter) -> voter.equals(this.self) || this.context.survey().hears(voter));
-		boolean leads = this.context.replicas().stream().anyMatch((log) -> log.view().status().role().leads());
-		if (leads && !this.asked) {
-			this.context.survey().forget();
-			this.unblockedNanos = now;
-		}
-		else if (leads && !isChanging() && !this.context.awaitsAnswers(this.context.others())) {
-			this.choosing = true;
-			try {
-				LogHolders holders = new LogHolders(this.context);
-				if (!asksAgain(present, holders)) {
-					choose(present, holders);
-				}
-			}
-			finally {
-				this.choosing = false;
-			}
-		}
-		this.asked = leads;
-		this.context.survey().retain(this.context.others());
-		if (leads || !this.context.replicas().stream().allMatch(Autopilot::hasLeader)) {
-			this.context.survey().ask(this.context.others());
-		}
-	}
-
-	private static boolean hasLeader(Replica replica) {
-		return replica.view().status().connectivity().leader();
-	}
-
-	/**
-	 * Returns whether a log can't run before more nodes have its release. An update only
-	 * gets there if the first of them count as healthy. On disks, such a log may have
-	 * entries from before a rollback.
-	 */
-	boolean isAwaited(Replica replica) {
-		if (hasLeader(replica) || this.context.replicas().stream().noneMatch(Autopilot::hasLeader)) {
-			return false;
-		}
-		LogHolders holders = new LogHolders(this.context);
-		String log = replica.view().log();
-		return (LogReport.of(replica).waits() && holders.isNew(log, this.context.present()))
-				|| !this.context.withDisks(holders.without(log)).isEmpty();
-	}
-
-	private void settle() {
-		Proposed open = this.proposed;
-		if (open == null) {
-			return;
-		}
-		ReplicaStatus log = open.log().view().status();
-		if (log.configuration().configurationId() >= open.next().configurationId()) {
-			this.proposed = null;
-			if (log.configuration().isSameAs(open.next()) && open.differs()) {
-				logger.info("The voters are now {}, because nodes have started or stopped",
-						this.context.names(open.next().nodes()));
-			}
-		}
-		else if (System.nanoTime() - open.sinceNanos() > PROPOSING.toNanos()
-				&& (log.stopSign() == null || !log.role().leads() || !log.connectivity().leader())) {
-			this.proposed = null;
-		}
-	}
-
-	/**
-	 * Once a voter stops, the majority may depend on each other node. The last answer and
-	 * the connection of a node outlast the failure of its machine by some seconds, so
-	 * only answers since the stop count.
-	 */
-	private boolean asksAgain(ClusterConfig present, LogHolders holders) {
-		Set<NodeId> before = this.stopping;
-		this.stopping = holders.stopping();
-		boolean news = present.nodes().stream().anyMatch((one) -> this.stopping.contains(one) && !before.contains(one));
-		if (news) {
-			this.context.survey().forgetAllBut(this.stopping);
-		}
-		return news;
-	}
-
-	private void choose(ClusterConfig present, LogHolders holders) {
-		Candidates all = new Candidates(this.self, this.context, present, holders, this.rules.replaceAfter());
-		Optional<Set<NodeId>> voters = VoterChoice.next(all.voters(), all.others(), this.rules.voters());
-		Obstacle obstacle = null;
-		if (voters.isPresent()) {
-			boolean sameSize = voters.get().size() == present.nodes().size();
-			obstacle = change(present, new ClusterConfig(Math.addExact(present.configurationId(), 1),
-					List.copyOf(voters.get()), sameSize ? present.flexibleQuorum() : null), holders);
-		}
-		else if (this.context.replicas().stream().anyMatch((log) -> hasOtherVoters(log, present, holders))) {
-			obstacle = change(present, present.next(), holders);
-		}
-		if (obstacle == null) {
-			this.unblockedNanos = System.nanoTime();
-		}
-		else if (isOutOfPatience() && this.repetitions.isDue(this.self, "obstacle")) {
-			logger.warn("The voters {} can't change yet: {}", this.context.names(present.nodes()), obstacle.reason());
-		}
-	}
-
-	private boolean isOutOfPatience() {
-		return System.nanoTime() - this.unblockedNanos > PATIENCE.toNanos();
+		boolean differs = this.view.logs().stream().anyMatch((log) -> hasOtherVoters(log, present));
+		return differs ? change(present, present.next()) : Idle.CONTENT;
 	}
 
 	/**
 	 * Returns whether a log needs another configuration although the voters are right:
 	 * its leader had no answer from one of them, or two leaders have chosen differently.
 	 */
-	private static boolean hasOtherVoters(Replica replica, ClusterConfig present, LogHolders holders) {
-		ReplicaStatus log = replica.view().status();
-		if (log.configuration().configurationId() != present.configurationId() || log.configuration().isSameAs(present)
-				|| !log.connectivity().leader()) {
-			return false;
-		}
-		Set<NodeId> right = new TreeSet<>(holders.votersOf(replica, present.nodes()));
-		return !right.isEmpty() && !right.equals(new TreeSet<>(log.configuration().nodes()));
+	private boolean hasOtherVoters(LogView log, ClusterConfig present) {
+		Set<NodeId> right = Set.copyOf(this.view.votersOf(log));
+		return log.configuration().configurationId() == present.configurationId() && log.hasLeader()
+				&& !log.configuration().isSameAs(present) && !right.isEmpty()
+				&& !right.equals(Set.copyOf(log.voters()));
 	}
 
-	/** Returns what keeps this node from proposing a change that is its to propose. */
-	private @Nullable Obstacle change(ClusterConfig present, ClusterConfig next, LogHolders holders) {
-		List<Replica> shared = holders.shared(present, next.nodes());
+	private Step change(ClusterConfig present, ClusterConfig next) {
+		List<String> shared = this.view.shared(next.nodes());
 		if (shared.isEmpty()) {
-			return Obstacle.passing("they have no log in common with " + this.context.names(next.nodes()));
+			return new Blocked(next, "they have no log in common");
 		}
-		Replica first = shared.get(0);
-		if (first.view().status().role() != Role.LEADING) {
-			return null;
+		if (this.view.log(shared.get(0)).orElseThrow().status().role() != Role.LEADING) {
+			return Idle.CONTENT;
 		}
 		List<NodeId> added = next.nodes().stream().filter((node) -> !present.nodes().contains(node)).toList();
-		Obstacle obstacle = this.context.readiness().obstacle(names(shared), present, next, added, holders.answers());
+		Readiness readiness = new Readiness(this.view, this.view.answers());
+		Obstacle obstacle = readiness.ofLogs(new TreeSet<>(shared), present, next, added);
 		if (obstacle != null) {
-			return obstacle;
+			return new Blocked(next, obstacle.reason());
 		}
-		if (!this.context.known().areKnownTo(next.nodes(), holders.answers())) {
-			return Obstacle.passing(this.context.names(next.nodes()) + " have not stored which logs exist");
+		if (!this.view.areLogsKnownTo(next.nodes())) {
+			return new Blocked(next, "these have not stored which logs exist");
 		}
-		List<String> uncopied = holders.uncopied(present, next, !isOutOfPatience());
+		List<String> uncopied = uncopied(next);
 		if (!uncopied.isEmpty()) {
-			return Obstacle.passing("no successor has copied the logs " + uncopied);
+			return new Blocked(next, "no successor has copied the logs " + uncopied);
 		}
 		ClusterConfig step = next;
-		for (String log : holders.unknown(present, next)) {
-			Optional<ClusterConfig> running = withQuorum(log);
-			boolean empty = !holders.holds(present.nodes(), log);
-			if (empty && running.filter(present::isSameAs).isPresent()) {
-				// A change that keeps the voters gives each log an entry.
-				step = present.next();
+		for (String log : unknownTo(next.nodes())) {
+			LogView own = this.view.log(log).filter((one) -> one.status().connectivity().prepareQuorum()).orElse(null);
+			if (this.view.holds(present.nodes(), log) || (own != null && !own.configuration().isSameAs(present))) {
+				return new Blocked(next, "none of these has log " + log);
 			}
-			else if (!empty || running.isPresent()) {
-				return Obstacle.passing("no node of %s has log %s".formatted(this.context.names(next.nodes()), log));
-			}
+			// A change that keeps the voters gives each running log an entry.
+			step = (own != null) ? present.next() : step;
 		}
-		this.proposed = new Proposed(first, step, !step.hasSameNodes(present), System.nanoTime());
-		this.context.changeNow(first, step);
-		return null;
-	}
-
-	/** Returns the configuration of a log, if this node has it and reaches a quorum. */
-	private Optional<ClusterConfig> withQuorum(String log) {
-		return this.context.replicas()
-			.stream()
-			.filter((replica) -> replica.view().log().equals(log))
-			.map((replica) -> replica.view().status())
-			.filter((status) -> status.connectivity().prepareQuorum())
-			.map(ReplicaStatus::configuration)
-			.findFirst();
-	}
-
-	private static Set<String> names(Collection<Replica> replicas) {
-		return replicas.stream().map((replica) -> replica.view().log()).collect(Collectors.toCollection(TreeSet::new));
+		return new Propose(shared.get(0), present, step);
 	}
 
 	/**
-	 * A change that this node has proposed.
-	 *
-	 * @param log log that decides it
-	 * @param next its configuration
-	 * @param differs whether that has other voters
-	 * @param sinceNanos time of the proposal
+	 * Returns the logs that would end with voters in memory that stop, although these
+	 * wait for a successor. That one has to copy them first, and can only do so from a
+	 * voter.
 	 */
-	private record Proposed(Replica log, ClusterConfig next, boolean differs, long sinceNanos) {
+	private List<String> uncopied(ClusterConfig next) {
+		List<NodeId> inMemory = this.view.voters().stream().filter((one) -> !this.view.disks().contains(one)).toList();
+		Stream<String> offered = this.view.answersOf(inMemory)
+			.flatMap((one) -> one.stored().stream().filter(one::offers));
+		return offered.filter((log) -> !this.view.holds(next.nodes(), log)).distinct().toList();
+	}
+
+	/**
+	 * Returns the logs that have begun on a present voter, and on none of the next voters
+	 * that have them. These would take such a log for a new one, and begin it again.
+	 */
+	private Set<String> unknownTo(List<NodeId> next) {
+		return this.view.answersOf(this.view.voters())
+			.flatMap((voter) -> voter.logs((log) -> log.runs() && !log.untouched()))
+			.filter((log) -> this.view.answersOf(next).anyMatch((answer) -> answer.knows(log)))
+			.filter((log) -> !this.view.hasBegun(next, log))
+			.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	sealed interface Step {
+
+	}
+
+	/** This node has nothing to change, or waits for answers or for another change. */
+	enum Idle implements Step {
+
+		CONTENT, WAITING
+
+	}
+
+	/** The answers are outdated, except for those of some nodes. */
+	record Ask(List<NodeId> except) implements Step {
+	}
+
+	/** A log that this node leads is to decide the next configuration. */
+	record Propose(String log, ClusterConfig present, ClusterConfig next) implements Step {
+	}
+
+	/** A change is this node's to propose, but not possible yet. */
+	record Blocked(ClusterConfig next, String reason) implements Step {
 	}
 
 }

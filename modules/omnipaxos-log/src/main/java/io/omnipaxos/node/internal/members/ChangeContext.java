@@ -1,10 +1,13 @@
 package io.omnipaxos.node.internal.members;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** What changes of members need. */
 final class ChangeContext {
 
+	private final NodeId self;
+
 	private final List<Replica> replicas;
 
 	private final Transport transport;
@@ -33,19 +38,45 @@ final class ChangeContext {
 
 	private final KnownLogs known;
 
-	private final Readiness readiness;
-
 	private volatile @Nullable ClusterConfig proposed;
 
-	ChangeContext(Map<String, Replica> replicas, Transport transport, TransportPeers transportPeers,
+	ChangeContext(NodeId self, Map<String, Replica> replicas, Transport transport, TransportPeers transportPeers,
 			PeerStorageIds remembered, Survey survey, KnownLogs known) {
+		this.self = self;
 		this.replicas = List.copyOf(new TreeMap<>(replicas).values());
 		this.transport = transport;
 		this.transportPeers = transportPeers;
 		this.remembered = remembered;
 		this.survey = survey;
 		this.known = known;
-		this.readiness = new Readiness(replicas, survey, transport);
+
+	}
+
+	/**
+	 * Returns what this node knows now. An answer that arrives meanwhile still counts as
+	 * pending, and the logs are at least as recent as the answers.
+	 */
+	ClusterView view() {
+		Set<NodeId> others = others();
+		Set<NodeId> pending = others.stream().filter(this.survey::awaits).collect(Collectors.toUnmodifiableSet());
+		Map<NodeId, Answer> answers = Collections.unmodifiableMap(this.survey.answers());
+		int first = this.replicas.indexOf(first());
+		List<LogView> logs = this.replicas.stream().map(LogView::of).toList();
+		Set<NodeId> all = new TreeSet<>(answers.keySet());
+		logs.forEach((log) -> all.addAll(log.voters()));
+		Map<NodeId, String> disks = latestStorages(all);
+		disks.values().removeIf((storage) -> storage.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX));
+		return new ClusterView(this.self, logs, logs.get(first), this.known.counts(), others,
+				Map.copyOf(this.transport.connections()), pending, answers, this.survey.heard(),
+				Set.copyOf(disks.keySet()), Map.copyOf(addresses()));
+	}
+
+	NodeId self() {
+		return this.self;
+	}
+
+	Replica replica(String log) {
+		return this.replicas.stream().filter((replica) -> replica.view().log().equals(log)).findAny().orElseThrow();
 	}
 
 	/** Returns the logs, sorted by their names. */
@@ -86,25 +117,18 @@ final class ChangeContext {
 	 * Has a log that this node leads change its members, whatever its limits. Nothing
 	 * happens if it no longer leads, or another change is first.
 	 */
-	void changeNow(Replica replica, ClusterConfig next) {
+	void changeNow(String log, ClusterConfig next) {
 		Map<NodeId, String> addresses = addresses();
 		addresses.keySet().retainAll(next.nodes());
 		Map<NodeId, String> storages = latestStorages(next.nodes());
 		// A founder may have ended before this node met it. Its node ID is never reused.
 		next.nodes().forEach((node) -> storages.putIfAbsent(node, StorageFactory.IN_MEMORY_ID_PREFIX + "unknown"));
 		Membership members = new Membership(next, storages, addresses, true);
-		replica.command((core) -> {
+		replica(log).command((core) -> {
 			if (core.status().configuration().configurationId() < next.configurationId()) {
 				core.changeMembersNow(members);
 			}
 		});
-	}
-
-	/** Returns those of some nodes whose logs are known to outlast their processes. */
-	Set<NodeId> withDisks(Collection<NodeId> nodes) {
-		Map<NodeId, String> storages = latestStorages(nodes);
-		storages.values().removeIf((storage) -> storage.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX));
-		return storages.keySet();
 	}
 
 	/** A member only gets its vote back for another storage if an operator adds it. */
@@ -116,11 +140,6 @@ final class ChangeContext {
 		}
 		storages.keySet().retainAll(nodes);
 		return storages;
-	}
-
-	/** Returns whether a connected node among these has not answered its question yet. */
-	boolean awaitsAnswers(Collection<NodeId> nodes) {
-		return nodes.stream().anyMatch((node) -> this.survey.awaits(node) && isConnected(node));
 	}
 
 	/** Returns whether the last proposal of this node has led to a configuration. */
@@ -137,8 +156,8 @@ final class ChangeContext {
 		return this.known;
 	}
 
-	Readiness readiness() {
-		return this.readiness;
+	Readiness readiness(Map<NodeId, Answer> answers) {
+		return new Readiness(view(), answers);
 	}
 
 	/** Returns the nodes that this one talks to. */

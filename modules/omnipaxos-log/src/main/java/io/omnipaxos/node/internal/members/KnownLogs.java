@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,7 +12,6 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
-import io.omnipaxos.node.internal.members.NodeReport.Standing;
 import io.omnipaxos.node.internal.members.Survey.Answer;
 import io.omnipaxos.node.wire.Repetitions;
 import org.slf4j.Logger;
@@ -67,13 +65,16 @@ final class KnownLogs {
 		return this.told;
 	}
 
-	boolean exists(String log) {
-		return isOdd(this.counts.getOrDefault(log, 0));
+	Map<String, Integer> counts() {
+		return Map.copyOf(this.counts);
 	}
 
-	static boolean exists(String log, Answer answer) {
-		Standing standing = answer.report().standing();
-		return standing != null && isOdd(standing.known().getOrDefault(log, 0));
+	boolean exists(String log) {
+		return exists(log, this.counts);
+	}
+
+	static boolean exists(String log, Map<String, Integer> counts) {
+		return isOdd(counts.getOrDefault(log, 0));
 	}
 
 	private static boolean isOdd(int count) {
@@ -102,32 +103,10 @@ final class KnownLogs {
 		others.forEach((log, count) -> this.counts.merge(log, count, Math::max));
 	}
 
-	/** Nodes of the previous release only report the logs that they have. */
-	void learn(NodeReport report) {
-		Standing standing = report.standing();
-		learn((standing != null) ? standing.known() : Map.of());
-		report.logs().forEach((log, state) -> {
-			if (!state.untouched()) {
-				presume(log);
-			}
-		});
-	}
-
-	/** Returns whether most of those nodes that have answered know what this one does. */
-	boolean areKnownTo(Collection<NodeId> nodes, Map<NodeId, Answer> answers) {
-		List<Standing> all = nodes.stream()
-			.map(answers::get)
-			.filter(Objects::nonNull)
-			.map((answer) -> answer.report().standing())
-			.filter(Objects::nonNull)
-			.toList();
-		return all.isEmpty() || 2 * all.stream().filter(this::areKnownTo).count() > all.size();
-	}
-
-	private boolean areKnownTo(Standing other) {
-		return this.counts.entrySet()
-			.stream()
-			.allMatch((log) -> other.known().getOrDefault(log.getKey(), 0) >= log.getValue());
+	/** A node reports a log that has begun before it has stored its count. */
+	void learn(Answer answer) {
+		learn(answer.known());
+		answer.logs((log) -> !log.untouched()).forEach(this::presume);
 	}
 
 	/**

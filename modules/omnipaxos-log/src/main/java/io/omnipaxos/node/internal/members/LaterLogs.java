@@ -1,14 +1,11 @@
 package io.omnipaxos.node.internal.members;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.Role;
-import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.log.Replica;
 
@@ -17,7 +14,7 @@ import io.omnipaxos.node.internal.log.Replica;
  * the leaders of the others propose the same. So a change completes even if the node that
  * started it has failed. If a log that this node lacks has begun in that configuration,
  * the node gets it from the members. Where nodes come and go, a log may get only
- * {@linkplain LogHolders#votersOf some of the members}. For one thread.
+ * {@linkplain ClusterView#votersOf some of the members}. For one thread.
  */
 final class LaterLogs {
 
@@ -66,7 +63,7 @@ final class LaterLogs {
 	private void follow(Replica replica, Membership latest) {
 		Proposal before = this.proposed.get(replica);
 		if (this.automatic) {
-			followWithHolders(replica, latest.configuration());
+			followWithHolders(replica.view().log());
 		}
 		else if (before == null || before.isOver()) {
 			this.proposed.put(replica, Proposal.make(replica, latest, Payload.EMPTY));
@@ -74,25 +71,19 @@ final class LaterLogs {
 	}
 
 	/** A log that none of the members has stays behind, and ends with its last node. */
-	private void followWithHolders(Replica replica, ClusterConfig latest) {
-		if (this.context.awaitsAnswers(latest.nodes())) {
-			this.context.survey().ask(latest.nodes());
-			return;
+	private void followWithHolders(String name) {
+		ClusterView view = this.context.view();
+		LogView log = view.log(name).orElseThrow();
+		int latest = view.present().configurationId();
+		if (view.awaits(view.voters())) {
+			this.context.survey().ask(view.voters());
 		}
-		LogHolders holders = new LogHolders(this.context);
-		if (this.askedAgainIn != latest.configurationId()
-				&& latest.nodes().stream().anyMatch((node) -> holders.lacksEntries(node, replica))) {
-			this.askedAgainIn = latest.configurationId();
+		else if (this.askedAgainIn != latest && view.voters().stream().anyMatch((one) -> view.lacksEntries(one, log))) {
+			this.askedAgainIn = latest;
 			this.context.survey().forget();
-			return;
 		}
-		if (holders.staysOnDisks(replica, latest.nodes()) || holders.awaitsHolder(replica, latest.nodes())) {
-			return;
-		}
-		List<NodeId> voters = holders.votersOf(replica, latest.nodes());
-		if (!voters.isEmpty()) {
-			this.context.changeNow(replica,
-					voters.equals(latest.nodes()) ? latest : new ClusterConfig(latest.configurationId(), voters, null));
+		else {
+			view.following(log).ifPresent((next) -> this.context.changeNow(name, next));
 		}
 	}
 

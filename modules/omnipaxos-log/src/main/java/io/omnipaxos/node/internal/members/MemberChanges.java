@@ -55,7 +55,7 @@ public final class MemberChanges {
 
 	private final ClusterStart clusterStart;
 
-	private final @Nullable Autopilot autopilot;
+	private final @Nullable ChosenVoters chosen;
 
 	private final @Nullable String fixedVoters;
 
@@ -93,13 +93,13 @@ public final class MemberChanges {
 		KnownLogs known = new KnownLogs(storage, replicas.values(), dropped);
 		Survey survey = new Survey(this.self, transport.canChangePeers(), this.storageId, replicas, lastChange, known,
 				exchange, transportPeers);
-		this.context = new ChangeContext(replicas, transport, transportPeers, remembered, survey, known);
+		this.context = new ChangeContext(this.self, replicas, transport, transportPeers, remembered, survey, known);
 		this.missingLogs = new MissingLogs(this.context);
 		this.laterLogs = new LaterLogs(this.context, rules != null);
 		this.addedLogs = new AddedLogs(this.context, lastChange, rules != null);
 		this.clusterStart = new ClusterStart(replicas.values(), transport, rules != null);
-		this.autopilot = (rules != null && !replicas.isEmpty())
-				? new Autopilot(this.self, rules, this::isAtWork, this.context) : null;
+		this.chosen = (rules != null && !replicas.isEmpty()) ? new ChosenVoters(rules, this::isAtWork, this.context)
+				: null;
 	}
 
 	/**
@@ -117,11 +117,11 @@ public final class MemberChanges {
 	 * has added remains a learner there until then, and has copied all logs that exist.
 	 */
 	public boolean isAwaited(Replica replica) {
-		LogReport report = LogReport.of(replica);
+		LogView log = LogView.of(replica);
 		Replica first = this.context.first();
-		boolean member = !report.learner() || (this.autopilot == null && !LogReport.of(first).learner());
-		return (report.waits() && member && first.view().members() != null)
-				|| (this.autopilot != null && this.autopilot.isAwaited(replica));
+		boolean member = !log.report().learner() || (this.chosen == null && !LogReport.of(first).learner());
+		return (log.report().waits() && member && first.view().members() != null)
+				|| (this.chosen != null && !log.hasLeader() && this.context.view().awaitsRelease(log));
 	}
 
 	/**
@@ -226,7 +226,7 @@ public final class MemberChanges {
 
 	/** Continues without the other voters, which are lost permanently. */
 	public CompletableFuture<ClusterConfig> continueAlone() {
-		return new LoneNode(this.self, this.storageId, this.autopilot != null, this.context).start();
+		return new LoneNode(this.self, this.storageId, this.chosen != null, this.context).start();
 	}
 
 	/** Returns whether nothing speaks against that. */
@@ -240,7 +240,7 @@ public final class MemberChanges {
 	}
 
 	private LostMajority lostMajority() {
-		return new LostMajority(this.self, this.storageId, this.autopilot != null, this.context);
+		return new LostMajority(this.self, this.storageId, this.chosen != null, this.context);
 	}
 
 	/**
@@ -249,21 +249,20 @@ public final class MemberChanges {
 	 * @return future that completes when this node may stop
 	 */
 	public CompletableFuture<Void> leave(Duration timeout) {
-		return (this.autopilot != null) ? this.autopilot.candidacy().leave(timeout)
-				: CompletableFuture.completedFuture(null);
+		return (this.chosen != null) ? this.chosen.leave(timeout) : CompletableFuture.completedFuture(null);
 	}
 
 	/** Lets this node get a vote, after its start or after {@link #leave}. */
 	public void acceptVote() {
-		if (this.autopilot != null) {
-			this.autopilot.candidacy().accept();
+		if (this.chosen != null) {
+			this.chosen.accept();
 		}
 	}
 
 	/** Sets whether a node is on its way that could vote instead of this one. */
 	public void expectSuccessor(boolean expected) {
-		if (this.autopilot != null) {
-			this.autopilot.candidacy().expectSuccessor(expected);
+		if (this.chosen != null) {
+			this.chosen.expectSuccessor(expected);
 		}
 	}
 
@@ -276,8 +275,8 @@ public final class MemberChanges {
 	public void tick() {
 		stopAllIfDiverged();
 		this.clusterStart.tick();
-		if (this.autopilot != null) {
-			this.autopilot.tick();
+		if (this.chosen != null) {
+			this.chosen.tick();
 			this.missingLogs.check();
 		}
 		if (this.changes.isEmpty()) {
@@ -328,8 +327,8 @@ public final class MemberChanges {
 		this.stopped = true;
 		ClusterConfig open = mayGoOnIn();
 		this.changes.forEach((change) -> change.stop(open));
-		if (this.autopilot != null) {
-			this.autopilot.candidacy().end();
+		if (this.chosen != null) {
+			this.chosen.end();
 		}
 	}
 

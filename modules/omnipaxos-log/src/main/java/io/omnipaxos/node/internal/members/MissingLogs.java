@@ -47,9 +47,11 @@ final class MissingLogs {
 		if (empty.isEmpty()) {
 			this.found = empty;
 		}
-		else if (!this.context.awaitsAnswers(this.context.others())) {
-			LogHolders holders = new LogHolders(this.context);
-			this.found = empty.stream().filter((log) -> holders.isMissing(log, this.context.present())).toList();
+		else {
+			ClusterView view = this.context.view();
+			if (!view.awaits(view.others())) {
+				this.found = empty.stream().filter(view::isMissing).toList();
+			}
 		}
 		if (!this.found.isEmpty() && this.repetitions.isDue(NodeId.NONE, "missing")) {
 			logger.error("An earlier release had the logs {}, and no node that can be reached has them. They wait for"

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param storageId identity of its storage, empty if it has none
  * @param logs state of each of its logs, by name
  * @param presence additional information if the node may come and go and can get a vote
- * without an operator; {@code null} otherwise, and from earlier releases
+ * without an operator; {@code null} otherwise
  * @param standing what decides between nodes that can get a vote, or {@code null} if the
- * node can't, and from earlier releases
+ * node can't
  */
 record NodeReport(boolean canChange, String storageId, Map<String, LogReport> logs, @Nullable Presence presence,
 		@Nullable Standing standing) {
@@ -42,8 +42,7 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 * How suitable a node is as a voter.
 	 *
 	 * @param starts whether its application is still starting, and may fail to. Unless it
-	 * votes or stops, it reports no {@link Presence} meanwhile, so that a leader of an
-	 * earlier release gives it no vote either
+	 * votes or stops, it reports no {@link Presence} meanwhile
 	 * @param machine name that it shares with the nodes that fail together with it, or
 	 * {@code null}
 	 * @param dropped logs in its storage that its release does not have
@@ -65,10 +64,9 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 * @param changes whether it is changing the members, which may give a vote to a node
 	 * that has begun to stop since
 	 * @param missed voters that it can't reach, by pid, and for how many milliseconds
-	 * @param offered logs for whose successor the node is willing to wait while it stops;
-	 * {@code null} from earlier releases
+	 * @param offered logs for whose successor the node is willing to wait while it stops
 	 */
-	record Presence(boolean stops, boolean changes, Map<Long, Long> missed, @Nullable Set<String> offered) {
+	record Presence(boolean stops, boolean changes, Map<Long, Long> missed, Set<String> offered) {
 
 		Presence {
 			missed = Map.copyOf(missed);
@@ -90,8 +88,7 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 * @param decided how much of the log the node has
 	 * @param missingFrom index of an entry that it lacks and no node has any more, or -1
 	 * @param runs whether its replica runs, and holds the same log as the others
-	 * @param untouched whether it is empty, and has had no leader; earlier releases don't
-	 * say so
+	 * @param untouched whether it is empty, and has had no leader
 	 * @param logId identity that distinguishes it from other logs of its name, or zero
 	 */
 	record LogReport(int configurationId, boolean begun, boolean learner, long decided, long missingFrom, boolean runs,

@@ -143,7 +143,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 		// same members.
 		Map<NodeId, Answer> answers = this.context.survey().answers();
 		if (this.reached == null && !current) {
-			Obstacle obstacle = this.context.readiness().obstacle(present, present, List.of(), answers);
+			Obstacle obstacle = this.context.readiness(answers).obstacle(present, present, List.of());
 			this.missing = (obstacle != null) ? obstacle.reason()
 					: "log %s does not know its members yet".formatted(first.log());
 			return;
@@ -153,7 +153,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 		}
 		ClusterConfig wanted = this.reached;
 		if (wanted != null) {
-			settle(wanted);
+			settle(wanted, answers);
 		}
 		else if (this.proposal == null || this.proposal.isOver()) {
 			prepare(present, answers);
@@ -235,8 +235,8 @@ final class OtherMembers extends Change<ClusterConfig> {
 	}
 
 	/** The other logs follow by themselves, whichever node has begun the change. */
-	private void settle(ClusterConfig wanted) {
-		Obstacle obstacle = this.context.readiness().ofFollowing(wanted);
+	private void settle(ClusterConfig wanted, Map<NodeId, Answer> answers) {
+		Obstacle obstacle = this.context.readiness(answers).ofFollowing(wanted);
 		if (obstacle == null) {
 			answer().complete(wanted);
 			return;
@@ -275,7 +275,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 		boolean keeps = this.wish.quorums() == null && nodes.size() == present.nodes().size();
 		ClusterConfig next = new ClusterConfig(Math.addExact(present.configurationId(), 1), nodes,
 				keeps ? present.flexibleQuorum() : this.wish.quorums());
-		Obstacle obstacle = this.context.readiness().obstacle(present, next, this.wish.add().keySet(), answers);
+		Obstacle obstacle = this.context.readiness(answers).obstacle(present, next, this.wish.add().keySet());
 		if (obstacle == null) {
 			begin(next, present, answers);
 		}
@@ -288,16 +288,16 @@ final class OtherMembers extends Change<ClusterConfig> {
 	}
 
 	private void begin(ClusterConfig next, ClusterConfig present, Map<NodeId, Answer> answers) {
-		Replica unknown = this.context.readiness().unknownLog(next, present, answers);
+		LogView unknown = this.context.readiness(answers).unknownLog(next, present);
 		if (unknown == null) {
 			propose(next);
 		}
-		else if (unknown.view().indexes().decided() == 0) {
+		else if (!unknown.hasEntries()) {
 			// That gives each log an entry.
 			propose(present.next());
 		}
 		else {
-			this.missing = "no node of %s has log %s".formatted(next, unknown.view().log());
+			this.missing = "no node of %s has log %s".formatted(next, unknown.name());
 		}
 	}
 

@@ -8,13 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.Transport.PeerConnection;
-import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
 import io.omnipaxos.node.internal.members.Survey.Answer;
 import io.omnipaxos.node.wire.ForeignText;
@@ -23,46 +20,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds obstacles for a change of the members. Callers must not notice the change, so the
  * new members need the logs beforehand, and enough nodes must be running.
+ *
+ * @param view what this node knows now
+ * @param answers reports of the nodes that count
  */
-final class Readiness {
-
-	private final Map<String, Replica> replicas;
-
-	private final Survey survey;
-
-	private final Transport transport;
-
-	Readiness(Map<String, Replica> replicas, Survey survey, Transport transport) {
-		this.replicas = replicas;
-		this.survey = survey;
-		this.transport = transport;
-	}
+record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 
 	/**
 	 * Finds an obstacle for a configuration.
 	 * @param present current configuration of the logs
 	 * @param next next configuration
 	 * @param added nodes that have to be connected for it
-	 * @param answers reports of the nodes
 	 * @return obstacle, or {@code null} if there is none
 	 */
-	@Nullable Obstacle obstacle(ClusterConfig present, ClusterConfig next, Collection<NodeId> added,
-			Map<NodeId, Answer> answers) {
-		return obstacle(logs(answers, present), present, next, added, answers);
+	@Nullable Obstacle obstacle(ClusterConfig present, ClusterConfig next, Collection<NodeId> added) {
+		return ofLogs(logs(present), present, next, added);
 	}
 
 	/** Finds an obstacle for a configuration in some of the logs. */
-	@Nullable Obstacle obstacle(Set<String> logs, ClusterConfig present, ClusterConfig next, Collection<NodeId> added,
-			Map<NodeId, Answer> answers) {
-		Obstacle obstacle = ofTransports(present, answers);
+	@Nullable Obstacle ofLogs(Set<String> logs, ClusterConfig present, ClusterConfig next, Collection<NodeId> added) {
+		Obstacle obstacle = ofTransports(present);
 		for (String log : logs) {
-			obstacle = (obstacle != null) ? obstacle : ofLog(log, present, answers);
-			obstacle = (obstacle != null) ? obstacle : ofVotes(log, present, answers);
+			obstacle = (obstacle != null) ? obstacle : ofLog(log, present);
+			obstacle = (obstacle != null) ? obstacle : ofVotes(log, present);
 			for (NodeId node : added) {
-				obstacle = (obstacle != null) ? obstacle : ofNode(node, answers.get(node), log, present);
+				obstacle = (obstacle != null) ? obstacle : ofNode(node, this.answers.get(node), log, present);
 			}
 		}
-		return (obstacle != null) ? obstacle : ofQuorum(next, logs, answers);
+		return (obstacle != null) ? obstacle : ofQuorum(next, logs);
 	}
 
 	/**
@@ -73,12 +58,12 @@ final class Readiness {
 	 * @return obstacle, or {@code null} if all logs have decided something there
 	 */
 	@Nullable Obstacle ofFollowing(ClusterConfig reached) {
-		for (String log : logs(this.survey.answers(), reached)) {
-			Replica replica = this.replicas.get(log);
-			if (replica == null) {
+		for (String log : logs(reached)) {
+			LogView own = this.view.log(log).orElse(null);
+			if (own == null) {
 				return missing(log);
 			}
-			if (!decidesIn(reached, replica)) {
+			if (!own.hasReached(reached) || !own.settled()) {
 				return Obstacle.passing("log %s had decided nothing in %s".formatted(log, reached));
 			}
 		}
@@ -90,27 +75,10 @@ final class Readiness {
 	 * there is none. They would begin it again, and those that leave could still write to
 	 * it.
 	 */
-	@Nullable Replica unknownLog(ClusterConfig next, ClusterConfig present, Map<NodeId, Answer> answers) {
-		Set<String> begun = logs(answers, present);
-		begun.remove(MemberChanges.leading(this.replicas.values()).view().log());
-		for (NodeId member : next.nodes()) {
-			Answer answer = answers.get(member);
-			if (answer != null) {
-				answer.report().logs().forEach((log, report) -> {
-					if (!report.untouched()) {
-						begun.remove(log);
-					}
-				});
-			}
-		}
-		return begun.isEmpty() ? null : this.replicas.get(begun.iterator().next());
-	}
-
-	/** Returns whether a log has decided something in a configuration, or a later one. */
-	static boolean decidesIn(ClusterConfig reached, Replica replica) {
-		Notice.MembersChanged change = replica.view().members();
-		return replica.view().status().configuration().configurationId() >= reached.configurationId()
-				&& (change == null || replica.view().indexes().decided() > change.index());
+	@Nullable LogView unknownLog(ClusterConfig next, ClusterConfig present) {
+		Set<String> begun = logs(present);
+		begun.removeIf((log) -> log.equals(this.view.first().name()) || this.view.hasBegun(next.nodes(), log));
+		return begun.stream().findFirst().flatMap(this.view::log).orElse(null);
 	}
 
 	private static Obstacle missing(String log) {
@@ -122,14 +90,14 @@ final class Readiness {
 	 * log that waits for its start is left out: a majority has to confirm this, because a
 	 * node that has lost its storage lacks logs that others have.
 	 */
-	private static Set<String> logs(Map<NodeId, Answer> answers, ClusterConfig present) {
-		Set<String> logs = answers.values()
+	private Set<String> logs(ClusterConfig present) {
+		Set<String> logs = this.answers.values()
 			.stream()
 			.flatMap((answer) -> answer.report().logs().keySet().stream())
 			.collect(Collectors.toCollection(TreeSet::new));
-		long members = present.nodes().stream().filter(answers::containsKey).count();
+		long members = present.nodes().stream().filter(this.answers::containsKey).count();
 		if (members >= present.prepareQuorum()) {
-			logs.removeIf((log) -> answers.values()
+			logs.removeIf((log) -> this.answers.values()
 				.stream()
 				.map((answer) -> answer.report().logs().get(log))
 				.allMatch((report) -> report == null || report.waits()));
@@ -137,33 +105,33 @@ final class Readiness {
 		return logs;
 	}
 
-	private @Nullable Obstacle ofTransports(ClusterConfig present, Map<NodeId, Answer> answers) {
-		for (Map.Entry<NodeId, Answer> one : answers.entrySet()) {
+	private @Nullable Obstacle ofTransports(ClusterConfig present) {
+		for (Map.Entry<NodeId, Answer> one : this.answers.entrySet()) {
 			if (!one.getValue().report().canChange()) {
 				return Obstacle
 					.lasting("the transport of %s can't change its peers while it is running".formatted(one.getKey()));
 			}
 		}
 		for (NodeId member : present.nodes()) {
-			if (!answers.containsKey(member) && this.survey.hears(member)) {
+			if (!this.answers.containsKey(member) && !member.equals(this.view.self()) && this.view.hears(member)) {
 				return Obstacle.passing("%s is connected, but does not answer".formatted(member));
 			}
 		}
 		return null;
 	}
 
-	private @Nullable Obstacle ofLog(String log, ClusterConfig present, Map<NodeId, Answer> answers) {
-		Replica replica = this.replicas.get(log);
-		if (replica == null) {
+	private @Nullable Obstacle ofLog(String log, ClusterConfig present) {
+		LogView own = this.view.log(log).orElse(null);
+		if (own == null) {
 			return missing(log);
 		}
-		ReplicaStatus status = replica.view().status();
+		ReplicaStatus status = own.status();
 		if (status.isStopped()) {
 			return Obstacle.lasting(
 					"log %s has ended, and continues when its nodes are started in %s".formatted(log, status.next()));
 		}
-		if (replica.view().isStopped()) {
-			return Obstacle.lasting(String.valueOf(replica.view().stoppedException().getMessage()));
+		if (own.stopped() != null) {
+			return Obstacle.lasting(own.stopped());
 		}
 		if (status.configuration().configurationId() != present.configurationId()) {
 			return Obstacle.passing("log %s is still in %s".formatted(log, status.configuration()));
@@ -172,7 +140,7 @@ final class Readiness {
 			return Obstacle.passing("log %s has not started".formatted(log));
 		}
 		// This node may have chosen another log as the one that leads the changes.
-		if (LogReport.isUntouched(replica) && answers.values().stream().anyMatch((answer) -> answer.holds(log))) {
+		if (own.report().untouched() && this.answers.values().stream().anyMatch((answer) -> answer.holds(log))) {
 			return Obstacle.passing("this node does not have log %s yet".formatted(log));
 		}
 		return status.connectivity().leader() ? null
@@ -184,11 +152,10 @@ final class Readiness {
 	 * log, members without that release would open it in the next configuration and could
 	 * not vote.
 	 */
-	private static @Nullable Obstacle ofVotes(String log, ClusterConfig present, Map<NodeId, Answer> answers) {
+	private @Nullable Obstacle ofVotes(String log, ClusterConfig present) {
 		List<NodeId> voters = present.nodes().stream().filter((node) -> {
-			Answer answer = answers.get(node);
-			LogReport report = (answer != null) ? answer.report().logs().get(log) : null;
-			return report != null && report.runs() && report.votes();
+			Answer answer = this.answers.get(node);
+			return answer != null && answer.reports(log, (report) -> report.runs() && report.votes());
 		}).toList();
 		return (voters.size() >= present.writeQuorum()) ? null
 				: Obstacle.passing("only %s have a vote in log %s, but %s of %s are required".formatted(voters, log,
@@ -197,7 +164,7 @@ final class Readiness {
 
 	private @Nullable Obstacle ofNode(NodeId node, @Nullable Answer answer, String log, ClusterConfig present) {
 		if (answer == null) {
-			PeerConnection connection = this.transport.connections().get(node);
+			PeerConnection connection = this.view.connections().get(node);
 			String cause = (connection == null || connection.connected()) ? "" : " (%s)".formatted(connection.detail());
 			return Obstacle.passing("%s has not answered%s. It has to be running, and needs the addresses of the others"
 				.formatted(node, cause));
@@ -231,10 +198,10 @@ final class Readiness {
 	 * The next configuration has to decide without waiting for a node that lags behind,
 	 * or that has not been upgraded and lacks a log: the log would start empty there.
 	 */
-	private static @Nullable Obstacle ofQuorum(ClusterConfig next, Set<String> logs, Map<NodeId, Answer> answers) {
+	private @Nullable Obstacle ofQuorum(ClusterConfig next, Set<String> logs) {
 		List<Long> ready = new ArrayList<>();
 		for (NodeId node : next.nodes()) {
-			Answer answer = answers.get(node);
+			Answer answer = this.answers.get(node);
 			if (answer != null && logs.stream().allMatch(answer::has)) {
 				ready.add(node.value());
 			}

@@ -2,17 +2,17 @@ package io.omnipaxos.node.internal.members;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.ReplicaStatus;
@@ -92,7 +92,7 @@ final class Survey {
 		exchange.answer(TOPIC, (from, question) -> {
 			Question asked = JSON.readValue(question, Question.class);
 			asked.introduced().forEach((pid, address) -> transportPeers.heardOf(new NodeId(pid), address));
-			known.learn(Objects.requireNonNullElse(asked.known(), Map.of()));
+			known.learn(asked.known());
 			NodeReport stopping = asked.stopping();
 			if (stopping != null) {
 				stops(from, stopping);
@@ -168,7 +168,7 @@ final class Survey {
 			long next = System.nanoTime() + PAUSE.toNanos();
 			NodeReport report = (answer != null) ? JSON.readValue(answer, NodeReport.class) : null;
 			if (report != null) {
-				this.known.learn(report);
+				this.known.learn(new Answer(report, lengths));
 			}
 			// Unless the question was forgotten meanwhile.
 			boolean current = this.asked.replace(node, waiting,
@@ -209,7 +209,7 @@ final class Survey {
 
 	/** Returns the last answer of each other node, even if that is now out of reach. */
 	Map<NodeId, Answer> heard() {
-		return Collections.unmodifiableMap(this.heard);
+		return Map.copyOf(this.heard);
 	}
 
 	/** Returns whether a node has neither answered nor failed to. */
@@ -224,21 +224,13 @@ final class Survey {
 		return awaits(node) || (state != null && System.nanoTime() - state.dueNanos() > 2 * PATIENCE.toNanos());
 	}
 
-	/** Returns whether a node is connected in any log. */
-	boolean hears(NodeId node) {
-		return this.replicas.values()
-			.stream()
-			.flatMap((replica) -> replica.view().status().peers().stream())
-			.anyMatch((peer) -> peer.pid().equals(node) && peer.connected());
-	}
-
 	/** Removes all answers, so that the next change asks again. */
 	void forget() {
 		this.asked.clear();
 	}
 
 	/** Does the same, except for some nodes. */
-	void forgetAllBut(Set<NodeId> nodes) {
+	void forgetAllBut(Collection<NodeId> nodes) {
 		this.asked.keySet().retainAll(nodes);
 	}
 
@@ -253,9 +245,9 @@ final class Survey {
 	 *
 	 * @param introduced nodes that want to follow the logs, by pid, with their addresses
 	 * @param stopping how the node is that asks, if it is stopping, or {@code null}
-	 * @param known its counts of {@link KnownLogs}; {@code null} from earlier releases
+	 * @param known its counts of {@link KnownLogs}
 	 */
-	record Question(Map<Long, String> introduced, @Nullable NodeReport stopping, @Nullable Map<String, Integer> known) {
+	record Question(Map<Long, String> introduced, @Nullable NodeReport stopping, Map<String, Integer> known) {
 	}
 
 	/**
@@ -269,8 +261,26 @@ final class Survey {
 
 		/** Returns whether a log runs on the node, with everything that was decided. */
 		boolean has(String log) {
+			return reports(log, LogReport::runs) && lacks(log) == 0;
+		}
+
+		/** Returns whether the node has a log, which meets a condition there. */
+		boolean reports(String log, Predicate<LogReport> condition) {
 			LogReport found = this.report.logs().get(log);
-			return found != null && found.runs() && lacks(log) == 0;
+			return found != null && condition.test(found);
+		}
+
+		Stream<String> logs(Predicate<LogReport> condition) {
+			return this.report.logs().keySet().stream().filter((log) -> reports(log, condition));
+		}
+
+		boolean hasBegun(String log) {
+			return reports(log, (found) -> !found.untouched());
+		}
+
+		Map<String, Integer> known() {
+			Standing standing = this.report.standing();
+			return (standing != null) ? standing.known() : Map.of();
 		}
 
 		/** Returns whether the release of the node has a log, in whatever state. */
@@ -280,7 +290,7 @@ final class Survey {
 
 		/** Returns whether the node can get a vote without an operator. */
 		boolean isCandidate() {
-			return this.report.presence() != null || this.report.standing() != null;
+			return this.report.standing() != null;
 		}
 
 		/** Returns whether the application of the node is still starting. */
@@ -305,10 +315,10 @@ final class Survey {
 			return isCandidate() && !stops() && knows(log);
 		}
 
-		/** Returns {@link Presence#offered()}. */
-		@Nullable Set<String> offered() {
+		/** Returns whether the node stops, and waits for a copy of a log. */
+		boolean offers(String log) {
 			Presence presence = this.report.presence();
-			return (presence != null) ? presence.offered() : null;
+			return presence != null && presence.offered().contains(log);
 		}
 
 		/** Returns whether the node is changing the members. */
@@ -325,8 +335,7 @@ final class Survey {
 
 		/** Returns whether the node has any data of a log. */
 		boolean holds(String log) {
-			LogReport found = this.report.logs().get(log);
-			return found != null && found.decided() > 0;
+			return reports(log, (found) -> found.decided() > 0);
 		}
 
 		/**

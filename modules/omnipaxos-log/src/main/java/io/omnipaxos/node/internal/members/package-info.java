@@ -6,7 +6,8 @@
  * {@code Survey}, which finds out whether the cluster is ready for them.
  * {@code LaterLogs} applies a change to the other logs of a node, {@code AddedLogs}
  * starts new ones, and {@code TransportPeers} gives the transport its peers.
- * {@code Autopilot} replaces the operator if nodes come and go.
+ * {@code ChosenVoters} replaces the operator if nodes come and go. Its decisions,
+ * {@code Autopilot} and {@code Candidacy}, are pure functions of a {@code ClusterView}.
  * <p>
  * {@code OwnVote} decides whether this node may vote. {@code PeerStorages} remembers the
  * storages of the others, and transports tell a peer with another one that it may not.
