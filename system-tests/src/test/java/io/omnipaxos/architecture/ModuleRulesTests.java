@@ -86,6 +86,10 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring", List.of("io.omnipaxos.node.lock.internal",
 					"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal")));
 
+	/** Internal classes of {@code omnipaxos-log} that any module above it may use. */
+	private static final DescribedPredicate<JavaClass> PARTICIPANTS = named("io.omnipaxos.node.internal.server",
+			"Participants", "InstanceReport");
+
 	/**
 	 * Classes through which users enter a module. They use its internal packages, and no
 	 * other classes outside of these do.
@@ -146,8 +150,28 @@ class ModuleRulesTests {
 			.toArray(String[]::new);
 		noClasses()
 			.should(dependOnClassesThat(
-					resideInAnyPackage("io.omnipaxos..internal..").and(resideOutsideOfPackages(allowed))))
+					resideInAnyPackage("io.omnipaxos..internal..").and(resideOutsideOfPackages(allowed))
+						.and(not(PARTICIPANTS))))
 			.check(Project.classesOf(module));
+	}
+
+	/**
+	 * The two modules have the same root package, so the rule above misses this. The list
+	 * may only get shorter.
+	 */
+	@Test
+	void statesAndLocksUseFewInternalsOfTheLog() {
+		JavaClasses log = Project.classesOf("omnipaxos-log");
+		assertThat(Project.classesOf("omnipaxos-node")
+			.stream()
+			.flatMap((type) -> type.getDirectDependenciesFromSelf().stream())
+			.map((dependency) -> dependency.getTargetClass().getName())
+			.filter((name) -> name.contains(".internal.") && log.contain(name))
+			.map((name) -> name.replaceAll(".*\\.|\\$.*", ""))
+			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DaemonThread",
+					"DefaultReplicatedLog", "HistoryLostException", "LogSubscription", "Participants", "PendingAppend",
+					"PieceListener", "Replica", "ReplicaView", "RequestGate", "StateFollower", "StateKeeper",
+					"Subscriptions", "WriteBarrier");
 	}
 
 	@ParameterizedTest

@@ -13,8 +13,8 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.log.Callbacks;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.LogInstances;
 import io.omnipaxos.node.internal.server.NodeRuntime;
+import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * An {@link OmniPaxosNode} as operators and their tools use it: to watch its logs, and to
@@ -278,7 +278,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * {@link #lead} does
 	 */
 	public CompletableFuture<Void> trim(String log, long index) {
-		return Callbacks.apart(isShared() ? find(log).trim(index) : this.runtime.maintenance().trim(log, index));
+		return Callbacks.apart(hasVotes() ? this.runtime.maintenance().trim(log, index) : find(log).trim(index));
 	}
 
 	/**
@@ -298,7 +298,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/** Returns whether {@link #continueAlone()} is possible now. */
 	public boolean canContinueAlone() {
-		return this.runtime.hasStarted() && !isShared() && this.runtime.changes().canContinueAlone();
+		return this.runtime.hasStarted() && hasVotes() && this.runtime.changes().canContinueAlone();
 	}
 
 	/**
@@ -306,7 +306,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * they have more entries of a log without a majority, or have continued already.
 	 */
 	public List<NodeId> nodesAhead() {
-		return (this.runtime.hasStarted() && !isShared()) ? this.runtime.changes().nodesAhead() : List.of();
+		return (this.runtime.hasStarted() && hasVotes()) ? this.runtime.changes().nodesAhead() : List.of();
 	}
 
 	/**
@@ -391,12 +391,12 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/** Runs an operation that makes no sense for instances on a shared storage. */
 	private <R> CompletableFuture<R> withVotes(Supplier<CompletableFuture<R>> operation) {
-		return isShared() ? CompletableFuture.failedFuture(new IllegalStateException(LogInstances.NO_VOTES))
-				: Callbacks.apart(operation.get());
+		return hasVotes() ? Callbacks.apart(operation.get())
+				: CompletableFuture.failedFuture(new IllegalStateException(Participants.NO_VOTES));
 	}
 
-	private boolean isShared() {
-		return this.logs.stream().anyMatch((log) -> log.instances().isShared());
+	private boolean hasVotes() {
+		return this.logs.stream().allMatch((log) -> log.participants().haveVotes());
 	}
 
 }

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NoTransport;
 import io.omnipaxos.node.internal.server.NodeRuntime;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.server.StoredConfiguration;
 import io.omnipaxos.node.internal.server.TickSource;
 
@@ -261,6 +263,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 
 		private @Nullable String fixedVoters;
 
+		private Participants.Source participants = Participants.Voters::new;
+
 		private Builder(OmniPaxosConfig config) {
 			this.config = config;
 		}
@@ -274,6 +278,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			copy.firstConfigurations.putAll(this.firstConfigurations);
 			copy.snapshotEvery = this.snapshotEvery;
 			copy.fixedVoters = this.fixedVoters;
+			copy.participants = this.participants;
 			copy.neighbour = node;
 			return copy;
 		}
@@ -293,6 +298,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		/** Sets how nodes exchange messages. Required for a cluster of several nodes. */
 		public Builder transport(Transport carrier) {
 			this.transport = carrier;
+			// The participants stay if an application wraps that transport.
+			this.participants = (carrier instanceof Participants.Source source) ? source : this.participants;
 			return this;
 		}
 
@@ -452,7 +459,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			int first = this.firstConfigurations.getOrDefault(type.name(), 1);
 			return new DefaultReplicatedLog<>(this.clusterName, type,
 					new OmniPaxosConfig(this.config.cluster(), this.config.server().withFirstConfigurationId(first)),
-					new EntryMapper<>(type)::map, this.refusingWithoutQuorum);
+					new EntryMapper<>(type)::map, this.refusingWithoutQuorum, this.participants,
+					(task) -> DaemonThread.of(task, "omnipaxos-follow"));
 		}
 
 		private NodeRuntime runtimeOf(List<DefaultReplicatedLog<?>> logs, StorageFactory factory) {

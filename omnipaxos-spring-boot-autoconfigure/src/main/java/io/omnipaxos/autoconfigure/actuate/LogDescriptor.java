@@ -17,7 +17,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.health.HealthReason;
-import io.omnipaxos.node.internal.shared.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * Description of a log on one node.
@@ -83,34 +83,35 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 	static LogDescriptor of(ReplicatedLog<?> log, @Nullable HealthReason reason, Duration writing, Duration heldUp,
 			@Nullable Throwable failure, Map<NodeId, PeerConnection> connections, Duration tick) {
 		ReplicaStatus status = log.status();
-		NodeId leader = status.leader();
-		return new LogDescriptor(role(status), status.role().phase(), (leader != null) ? leader.value() : null,
+		NodeId leader = log.leader().orElse(null);
+		return new LogDescriptor(role(log, status), status.role().phase(), (leader != null) ? leader.value() : null,
 				BallotDescriptor.of(status.promise()), BallotDescriptor.of(status.acceptedRound()),
 				status.indexes().compacted(), status.indexes().decided(), status.indexes().accepted(), status.pending(),
 				status.connectivity().leader(), status.full(), status.begun(), status.isStopped(), goesOnIn(status),
 				(status.missingFrom() >= 0) ? status.missingFrom() : null, millis(writing), millis(heldUp),
-				(failure != null) ? failure.toString() : null,
-				status.peers()
-					.stream()
-					.map((peer) -> PeerDescriptor.of(status, peer, connections.get(peer.pid()), tick))
-					.toList(),
+				(failure != null) ? failure.toString() : null, peers(Participants.of(log), status, connections, tick),
 				log.subscriptions().stream().map(SubscriptionDescriptor::of).toList(),
 				(reason != null) ? reason.code().toString() : null, (reason != null) ? reason.text() : null);
 	}
 
-	/** Returns this description with the instances on a database instead of peers. */
-	LogDescriptor among(List<InstanceReport> instances) {
-		InstanceReport oldest = instances.stream().filter(InstanceReport::leads).findFirst().orElse(null);
-		List<PeerDescriptor> others = instances.stream()
+	private static List<PeerDescriptor> peers(Participants participants, ReplicaStatus status,
+			Map<NodeId, PeerConnection> connections, Duration tick) {
+		if (participants.haveVotes()) {
+			return status.peers()
+				.stream()
+				.map((peer) -> PeerDescriptor.of(status, peer, connections.get(peer.pid()), tick))
+				.toList();
+		}
+		return participants.instances()
+			.stream()
 			.filter((instance) -> !instance.self())
 			.map((other) -> new PeerDescriptor(other.pid(), true, null, other.index(),
-					Math.max(0, this.decidedIndex - other.index()), null))
+					Math.max(0, status.indexes().decided() - other.index()), null))
 			.toList();
-		return new LogDescriptor((oldest != null && oldest.self()) ? "leader" : "follower", this.phase,
-				(oldest != null) ? oldest.pid() : null, this.promise, this.acceptedRound, this.compactedIndex,
-				this.decidedIndex, this.acceptedIndex, this.pending, this.quorumConnected, this.full, this.begun,
-				this.stopped, this.goesOnIn, this.missingFrom, this.writingMillis, this.heldUpMillis, this.failure,
-				others, this.subscriptions, this.code, this.reason);
+	}
+
+	private static String role(ReplicatedLog<?> log, ReplicaStatus status) {
+		return Participants.of(log).haveVotes() ? role(status) : log.isLeader() ? "leader" : "follower";
 	}
 
 	static String role(ReplicaStatus status) {

@@ -30,8 +30,8 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.shared.InstanceReport;
-import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -105,10 +105,10 @@ public class OmniPaxosEndpoint {
 	}
 
 	private List<Long> nodes(ClusterConfig present) {
-		if (this.node.transport() instanceof SharedTransport shared) {
+		if (!Participants.haveVotes(this.node.transport())) {
 			return this.node.logs()
 				.stream()
-				.flatMap((log) -> shared.instances(log).stream())
+				.flatMap((log) -> Participants.of(log).instances().stream())
 				.map(InstanceReport::pid)
 				.distinct()
 				.toList();
@@ -375,11 +375,9 @@ public class OmniPaxosEndpoint {
 	}
 
 	private LogDescriptor describe(ReplicatedLog<?> log) {
-		LogDescriptor described = LogDescriptor.of(log, (this.health != null) ? this.health.reason(log) : null,
+		return LogDescriptor.of(log, (this.health != null) ? this.health.reason(log) : null,
 				this.node.writing(log.name()), this.node.heldUp(log.name()), this.node.failure(log.name()),
 				this.node.transport().connections(), this.tickInterval);
-		return (this.node.transport() instanceof SharedTransport shared) ? described.among(shared.instances(log))
-				: described;
 	}
 
 	/**

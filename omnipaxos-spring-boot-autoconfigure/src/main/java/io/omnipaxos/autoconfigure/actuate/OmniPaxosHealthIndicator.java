@@ -16,8 +16,8 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.shared.InstanceReport;
-import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * {@link HealthIndicator} for an OmniPaxos node. It is up if every log can decide and is
@@ -52,7 +52,7 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("cluster", this.node.clusterName())
 			.withDetail("pid", shown(this.node.config().server().pid()))
 			.withDetail("logs", logs);
-		if (!(this.node.transport() instanceof SharedTransport)) {
+		if (Participants.haveVotes(this.node.transport())) {
 			builder.withDetail("disconnectedPeers", disconnectedPeers());
 		}
 	}
@@ -77,8 +77,8 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 	private Map<String, Object> details(ReplicatedLog<?> log, @Nullable HealthReason reason) {
 		Map<String, Object> details = new LinkedHashMap<>();
 		ReplicaStatus status = log.status();
-		if (this.node.transport() instanceof SharedTransport shared) {
-			details.put("instances", shared.instances(log).stream().map(InstanceReport::name).toList());
+		if (!Participants.of(log).haveVotes()) {
+			details.put("instances", Participants.of(log).instances().stream().map(InstanceReport::name).toList());
 		}
 		else {
 			details.put("role", LogDescriptor.role(status));

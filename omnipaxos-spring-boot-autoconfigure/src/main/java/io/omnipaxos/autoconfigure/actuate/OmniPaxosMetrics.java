@@ -36,7 +36,7 @@ import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 
 /**
@@ -138,7 +138,7 @@ public class OmniPaxosMetrics implements MeterBinder {
 	}
 
 	private Stream<NodeId> peers() {
-		return (this.node.transport() instanceof SharedTransport) ? Stream.empty()
+		return !Participants.haveVotes(this.node.transport()) ? Stream.empty()
 				: this.node.configuration().peersOf(this.node.config().server().pid()).stream();
 	}
 
@@ -224,10 +224,10 @@ public class OmniPaxosMetrics implements MeterBinder {
 			.register(registry);
 		gauge(registry, log, "omnipaxos.quorum", "Whether this node has a healthy leader, or is one",
 				(status) -> status.connectivity().leader() ? 1 : 0);
-		if (this.node.transport() instanceof SharedTransport shared) {
+		if (!Participants.of(log).haveVotes()) {
 			gauge(registry, log, "omnipaxos.leader", "Whether this node leads", (status) -> log.isLeader() ? 1 : 0);
 			gauge(registry, log, "omnipaxos.instances", "Running instances that have the log in the database",
-					(status) -> shared.instances(log).size());
+					(status) -> Participants.of(log).instances().size());
 		}
 		else {
 			gauge(registry, log, "omnipaxos.leader", "Whether this node leads",

@@ -21,8 +21,8 @@ import tools.jackson.databind.json.JsonMapper;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.PeerExchange;
-import io.omnipaxos.node.internal.shared.InstanceReport;
-import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
 
 /** Collects the reports of all nodes, but only on request. Thread-safe. */
 final class ClusterReports {
@@ -80,11 +80,11 @@ final class ClusterReports {
 
 	/** Returns the instances on a database, or {@code null} in other modes. */
 	@Nullable List<InstanceReport> instances(String log) {
-		if (this.node.transport() instanceof SharedTransport shared) {
+		if (!Participants.haveVotes(this.node.transport())) {
 			return this.node.logs()
 				.stream()
 				.filter((candidate) -> candidate.name().equals(log))
-				.flatMap((known) -> shared.instances(known).stream())
+				.flatMap((known) -> Participants.of(known).instances().stream())
 				.toList();
 		}
 		return null;
@@ -102,7 +102,7 @@ final class ClusterReports {
 
 	/** The other members, and nodes without a vote that follow the log. */
 	private Set<NodeId> peers(String log) {
-		if (this.node.transport() instanceof SharedTransport) {
+		if (!Participants.haveVotes(this.node.transport())) {
 			return Set.of();
 		}
 		Set<NodeId> peers = new HashSet<>(this.node.configuration().nodes());

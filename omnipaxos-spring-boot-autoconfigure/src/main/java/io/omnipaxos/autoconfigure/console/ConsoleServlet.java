@@ -22,7 +22,7 @@ import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.shared.InstanceReport;
+import io.omnipaxos.node.internal.server.InstanceReport;
 
 /** Serves the page, its data, and its operations. */
 final class ConsoleServlet extends HttpServlet {

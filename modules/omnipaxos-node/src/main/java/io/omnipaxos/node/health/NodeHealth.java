@@ -16,7 +16,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;
 
@@ -190,11 +190,11 @@ public final class NodeHealth {
 		if (reason == null && (further == null || !further.code().isDown())) {
 			reason = notice(log);
 		}
-		return (reason != null) ? reason : (further != null) ? further : lostWrites();
+		return (reason != null) ? reason : (further != null) ? further : lostWrites(log);
 	}
 
-	private @Nullable HealthReason lostWrites() {
-		List<String> losses = (this.node.transport() instanceof SharedTransport shared) ? shared.losses() : List.of();
+	private static @Nullable HealthReason lostWrites(ReplicatedLog<?> log) {
+		List<String> losses = Participants.of(log).losses();
 		return losses.isEmpty() ? null : HealthCode.WRITES_LOST.with(losses.get(losses.size() - 1));
 	}
 
@@ -253,8 +253,8 @@ public final class NodeHealth {
 	}
 
 	private HealthReason explained(ReplicatedLog<?> log, HealthReason reason) {
-		if (this.node.transport() instanceof SharedTransport shared && !log.status().connectivity().leader()) {
-			String problem = shared.problem();
+		if (!Participants.of(log).haveVotes() && !log.status().connectivity().leader()) {
+			String problem = Participants.of(log).problem();
 			return (problem != null) ? HealthCode.DATABASE_UNAVAILABLE.with(problem) : HealthCode.CATCHING_UP.with();
 		}
 		List<NodeId> missing = this.node.awaitedNodes(log.name());

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -84,7 +83,7 @@ final class ClusterClock {
 	/**
 	 * Whether the only peer is a shared storage, whose clock counts for all instances.
 	 */
-	private final BooleanSupplier shared;
+	private final boolean shared;
 
 	private final Map<NodeId, Told> others = new ConcurrentHashMap<>();
 
@@ -110,10 +109,9 @@ final class ClusterClock {
 	 * durations
 	 * @param exchange exchange with the peers
 	 * @param peers returns the other nodes
-	 * @param shared returns whether the only peer is a shared storage
+	 * @param shared whether the only peer is a shared storage
 	 */
-	ClusterClock(NodeId self, InstantSource own, PeerExchange exchange, Supplier<List<NodeId>> peers,
-			BooleanSupplier shared) {
+	ClusterClock(NodeId self, InstantSource own, PeerExchange exchange, Supplier<List<NodeId>> peers, boolean shared) {
 		this.shared = shared;
 		this.self = self;
 		this.own = own;
@@ -245,7 +243,7 @@ final class ClusterClock {
 		long ahead = now - running();
 		Map<NodeId, Long> clocks = clocks();
 		boolean jumped = this.others.values().stream().anyMatch((other) -> isOff(other.ownAhead(), ahead));
-		if (jumped || (this.shared.getAsBoolean() && !isAlone())) {
+		if (jumped || (this.shared && !isAlone())) {
 			clocks.remove(this.self);
 		}
 		List<Long> all = clocks.values().stream().sorted().toList();

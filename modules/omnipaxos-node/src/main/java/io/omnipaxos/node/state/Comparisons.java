@@ -21,8 +21,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.LogInstances;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateEntry.Holding;
 import org.jspecify.annotations.Nullable;
@@ -128,15 +127,7 @@ final class Comparisons {
 
 	/** Returns the number of other voters, or of other instances on a shared storage. */
 	private int others() {
-		return isShared() ? instances().others().size() : this.log.status().peers().size();
-	}
-
-	boolean isShared() {
-		return this.log instanceof DefaultReplicatedLog<?> own && own.instances().isShared();
-	}
-
-	private LogInstances instances() {
-		return ((DefaultReplicatedLog<?>) this.log).instances();
+		return Participants.of(this.log).others().size();
 	}
 
 	/** There will be no more answers. */
@@ -277,7 +268,7 @@ final class Comparisons {
 			.forEach((answer) -> holders.computeIfAbsent(answer.digest(), (digest) -> new TreeSet<>())
 				.add(answer.pid()));
 		// Nodes without a vote answer as well, and instances that have only just started.
-		int nodes = isShared() ? Math.max(others() + 1, answers.size()) : others() + 1;
+		int nodes = Participants.of(this.log).haveVotes() ? others() + 1 : Math.max(others() + 1, answers.size());
 		SortedSet<Long> majority = holders.values()
 			.stream()
 			.filter((same) -> same.size() > nodes / 2)

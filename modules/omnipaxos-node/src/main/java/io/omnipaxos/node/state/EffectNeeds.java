@@ -10,10 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.LogInstances;
 import io.omnipaxos.node.state.StateEntry.Need;
 
 /**
@@ -78,7 +77,6 @@ final class EffectNeeds {
 
 	/** Adds an effect. May be called by any thread. */
 	void add(String effect, Set<String> types) {
-		this.log.instances().addEffect(effect);
 		if (!types.equals(this.effects.put(effect, types))) {
 			this.said = false;
 		}
@@ -89,6 +87,19 @@ final class EffectNeeds {
 		return this.effects.containsKey(effect);
 	}
 
+	private CompletableFuture<Boolean> has(NodeId other, String effect) {
+		byte[] question = effect.getBytes(StandardCharsets.UTF_8);
+		return this.log.participants()
+			.hasEffect(other, effect)
+			.map(CompletableFuture::completedFuture)
+			.orElseGet(() -> this.exchange.ask(other, this.topic, question, PATIENCE).thenApply((is) -> is[0] != 0));
+	}
+
+	/** Returns a view of the names of this node's effects, for any thread. */
+	Set<String> names() {
+		return this.effects.keySet();
+	}
+
 	/**
 	 * Asks the other nodes whether they have an effect.
 	 * @return future that completes if none has it. Fails if one has it, or does not
@@ -97,24 +108,19 @@ final class EffectNeeds {
 	CompletableFuture<Void> awaitGone(String effect) {
 		Set<Long> having = new ConcurrentSkipListSet<>();
 		Set<Long> silent = new ConcurrentSkipListSet<>();
-		LogInstances instances = this.log.instances();
-		instances.others()
+		List<CompletableFuture<Void>> answers = this.log.participants()
+			.others()
 			.stream()
-			.filter((other) -> other.effects().contains(effect))
-			.forEach((other) -> having.add(other.id().value()));
-		List<PeerStatus> peers = instances.isShared() ? List.of() : this.log.status().peers();
-		List<CompletableFuture<Void>> answers = peers.stream().map(PeerStatus::pid).map((peer) -> {
-			byte[] question = effect.getBytes(StandardCharsets.UTF_8);
-			return this.exchange.ask(peer, this.topic, question, PATIENCE).handle((answer, failure) -> {
+			.map((other) -> has(other, effect).handle((has, failure) -> {
 				if (failure != null) {
-					silent.add(peer.value());
+					silent.add(other.value());
 				}
-				else if (answer[0] != 0) {
-					having.add(peer.value());
+				else if (has) {
+					having.add(other.value());
 				}
 				return (Void) null;
-			});
-		}).toList();
+			}))
+			.toList();
 		return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new)).thenRun(() -> {
 			if (!having.isEmpty()) {
 				throw new IllegalArgumentException(
@@ -152,7 +158,7 @@ final class EffectNeeds {
 	 * The state will receive the entries of the log now. Called before its thread starts.
 	 */
 	void begin() {
-		if (this.begin < 0 && !this.log.instances().isShared()) {
+		if (this.begin < 0 && this.log.participants().haveVotes()) {
 			this.begin = Math.max(this.log.indexes().decided(), 0);
 			this.started = this.clock.running();
 			this.behind = true;
@@ -188,7 +194,7 @@ final class EffectNeeds {
 	void check(StateMachine<?> machine) {
 		// A shared storage tells the length, so the age of commands is not needed.
 		if (this.begin < 0 && machine.next() > 0) {
-			this.begin = this.log.instances().lengthAtStart();
+			this.begin = this.log.participants().lengthAtStart();
 		}
 		if (this.said || this.begin < 0 || machine.next() < this.begin) {
 			return;

@@ -101,14 +101,14 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		this.callers = new Callers(this, types, log, pid);
 		NodeId self = new NodeId(pid);
 		this.clock = new ClusterClock(self, clock, exchange, () -> log.status().configuration().peersOf(self),
-				log.instances()::isShared);
+				!log.participants().haveVotes());
 		EffectNeeds needs = new EffectNeeds(this, log, this.callers, this.clock, exchange);
 		this.submissions = new Submissions<>(this, types, log, this.callers, this.clock, needs);
 		this.machine = image.begin();
 		this.due = new DueCommands(this.machine, log, this.callers, this.clock, this::subscribed);
 		this.effects = new LiveEffects<>(this, types, log, needs, this.submissions);
 		log.sharePauses(this.effects::pause);
-		log.instances().regardAsStoppedWhile(() -> this.trouble != null);
+		log.participants().announce(needs.names(), () -> this.trouble != null);
 	}
 
 	void start() {

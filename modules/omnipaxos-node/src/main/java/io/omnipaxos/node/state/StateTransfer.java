@@ -64,7 +64,7 @@ final class StateTransfer<S> {
 	}
 
 	private void takeFromPeer() {
-		if (this.log.instances().isShared()) {
+		if (!this.log.participants().haveVotes()) {
 			throw new IllegalStateException("Instances on a database don't send states to each other. Restart this"
 					+ " instance: it then loads the state from the database");
 		}

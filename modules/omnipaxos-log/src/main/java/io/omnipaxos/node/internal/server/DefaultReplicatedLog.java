@@ -34,7 +34,6 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.LogSubscription;
 import io.omnipaxos.node.internal.follow.Subscriptions;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.log.PendingAppend;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
@@ -57,7 +56,6 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 
 	private final Function<LogEntry<Payload>, LogEntry<T>> mapper;
 
-	/** Of subscriptions. */
 	private final ThreadFactory threads;
 
 	private final Subscriptions<T> subscriptions = new Subscriptions<>();
@@ -70,6 +68,8 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 
 	private final RequestGate gate;
 
+	private final Participants participants;
+
 	/**
 	 * Creates a log.
 	 * @param clusterName name of the cluster
@@ -78,20 +78,19 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 	 * @param mapper converts entries to objects
 	 * @param refusing whether callers get an error while there is no quorum, instead of
 	 * waiting
+	 * @param source knows who runs the log
+	 * @param threads creates the threads of subscriptions
 	 */
 	public DefaultReplicatedLog(String clusterName, EntryType<T> type, OmniPaxosConfig config,
-			Function<LogEntry<Payload>, LogEntry<T>> mapper, boolean refusing) {
-		this(clusterName, type, config, mapper, refusing, (task) -> DaemonThread.of(task, "omnipaxos-follow"));
-	}
-
-	DefaultReplicatedLog(String clusterName, EntryType<T> type, OmniPaxosConfig config,
-			Function<LogEntry<Payload>, LogEntry<T>> mapper, boolean refusing, ThreadFactory threads) {
+			Function<LogEntry<Payload>, LogEntry<T>> mapper, boolean refusing, Participants.Source source,
+			ThreadFactory threads) {
 		this.clusterName = clusterName;
 		this.gate = new RequestGate(type.name(), config.server().electionTickTimeout(), refusing);
 		this.type = type;
 		this.config = config;
 		this.mapper = mapper;
 		this.threads = threads;
+		this.participants = source.participantsOf(this);
 	}
 
 	/** Returns the type from the node's builder. */
@@ -201,7 +200,7 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 	 */
 	public Payload encode(T entry) {
 		byte[] bytes = this.type.codec().encode(entry);
-		instances().entryLimit().check(bytes.length);
+		this.participants.entryLimit().check(bytes.length);
 		int limit = this.config.server().limits().maxEntryBytes();
 		if (bytes.length > limit) {
 			throw new IllegalArgumentException(
@@ -212,8 +211,8 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 
 	@Override
 	public CompletableFuture<Appended> reconfigure(ClusterConfig next, byte[] metadata) {
-		if (instances().isShared()) {
-			return CompletableFuture.failedFuture(new IllegalStateException(LogInstances.NO_VOTES));
+		if (!this.participants.haveVotes()) {
+			return CompletableFuture.failedFuture(new IllegalStateException(Participants.NO_VOTES));
 		}
 		Membership members = new Membership(next, Map.of());
 		return ask((running) -> running.appends().end(Payload.of(metadata.clone()), members));
@@ -438,21 +437,21 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 		return new ReplicaStoppedException("Log %s has not been started on this node".formatted(name()));
 	}
 
-	public LogInstances instances() {
-		return this.life.instances;
+	public Participants participants() {
+		return this.participants;
 	}
 
 	@Override
 	public Optional<NodeId> leader() {
-		return instances().isShared() ? instances().leader().map(LogInstances.Member::id)
-				: Optional.ofNullable(status().leader());
+		return this.participants.leader();
 	}
 
 	/** Another server in this process may lead, and has no users itself. */
 	@Override
 	public boolean isLeader() {
 		ReplicatedLog<?> other = this.life.neighbour;
-		return ReplicatedLog.super.isLeader() || (other != null && other.isLeader()) || instances().leads();
+		return ReplicatedLog.super.isLeader() || (other != null && other.isLeader())
+				|| (!this.participants.haveVotes() && leader().equals(Optional.of(this.config.server().pid())));
 	}
 
 	/** Considers this log the leader while the same log of another server is. */

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogLife {
 
-	final LogInstances instances = new LogInstances();
-
 	volatile @Nullable Replica replica;
 
 	/** The same log of another server in this process. */

@@ -338,7 +338,7 @@ public final class NodeRuntime implements TransportHandler {
 				log.takesSnapshotsEvery(regular::interval);
 				snapshots.add(regular);
 			}
-			else if ((this.voters != null && isInMemory()) || log.instances().isShared()) {
+			else if ((this.voters != null && isInMemory()) || !log.participants().haveVotes()) {
 				RegularSnapshots.warnOfGrowth(log.type());
 			}
 		}

@@ -60,7 +60,7 @@ final class LogLoop extends StorageLoop {
 
 	private volatile @Nullable String blocked;
 
-	private final Consumer<EntryLimit> limits;
+	private volatile EntryLimit entryLimit = EntryLimit.NONE;
 
 	/** When all logs were last read. */
 	private long polledAt = System.nanoTime();
@@ -73,15 +73,13 @@ final class LogLoop extends StorageLoop {
 	 * @param locals the logs of the node, by name
 	 * @param replicas takes a message for the replica of a log
 	 * @param snapshots takes a snapshot that a replica has installed
-	 * @param limits takes the limit of entries, whenever it may have changed
 	 */
 	LogLoop(SharedStorage storage, Map<String, LocalLog> locals, BiConsumer<String, Message> replicas,
-			BiConsumer<String, SharedSnapshot> snapshots, Consumer<EntryLimit> limits, Consumer<Throwable> failures) {
+			BiConsumer<String, SharedSnapshot> snapshots, Consumer<Throwable> failures) {
 		super(storage, PATIENCE, failures);
 		this.locals = locals;
 		this.replicas = replicas;
 		this.snapshots = snapshots;
-		this.limits = limits;
 	}
 
 	/** Returns an ID for a log or a snapshot. */
@@ -115,6 +113,11 @@ final class LogLoop extends StorageLoop {
 		return lengths;
 	}
 
+	/** Returns the last known limit of entries. May be called by any thread. */
+	EntryLimit entryLimit() {
+		return this.entryLimit;
+	}
+
 	/** Returns why logs can't be used, or {@code null}. May be called by any thread. */
 	@Nullable String problem() {
 		String problem = this.contact.problem();
@@ -123,7 +126,7 @@ final class LogLoop extends StorageLoop {
 
 	/** Finds the logs in the storage, and creates the new ones. */
 	void open() {
-		this.limits.accept(this.storage.entryLimit());
+		this.entryLimit = this.storage.entryLimit();
 		Map<String, SharedLog> found = LogMovedException.unlessMoved(this.storage.logs());
 		while (!found.keySet().containsAll(this.locals.keySet())) {
 			Set<String> known = found.keySet();
@@ -180,10 +183,9 @@ final class LogLoop extends StorageLoop {
 	}
 
 	private List<Append> nextAppends(Collection<LogFeed> all) {
-		EntryLimit limit = this.storage.entryLimit();
-		this.limits.accept(limit);
+		this.entryLimit = this.storage.entryLimit();
 		long now = System.nanoTime();
-		return all.stream().map((feed) -> feed.nextAppend(limit, now)).filter(Objects::nonNull).toList();
+		return all.stream().map((feed) -> feed.nextAppend(this.entryLimit, now)).filter(Objects::nonNull).toList();
 	}
 
 	/**

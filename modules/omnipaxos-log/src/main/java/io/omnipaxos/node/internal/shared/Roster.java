@@ -6,15 +6,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.release.Release;
-import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.LogInstances.Member;
 import io.omnipaxos.node.wire.ForeignText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,15 +24,6 @@ import org.slf4j.LoggerFactory;
 final class Roster {
 
 	private static final Logger logger = LoggerFactory.getLogger(Roster.class);
-
-	/** Followed by the name of a log that the instance runs. Its value is the length. */
-	private static final String LOG = "log/";
-
-	/** Followed by the name of a log that the state of the instance does not apply. */
-	private static final String STOPPED = "stopped/";
-
-	/** Followed by the name of a log, a line break, and the name of an effect. */
-	private static final String EFFECT = "effect/";
 
 	/** The instance has stopped because of a lost history, which the value describes. */
 	private static final String LOST = "lost";
@@ -53,22 +40,21 @@ final class Roster {
 
 	private final String name;
 
-	private final List<DefaultReplicatedLog<?>> logs;
+	private final List<Instances> logs;
 
 	private volatile List<Instance> instances = List.of();
 
 	private volatile @Nullable Reading clock;
 
-	Roster(NodeId self, String name, List<DefaultReplicatedLog<?>> logs) {
+	Roster(NodeId self, String name, List<Instances> logs) {
 		this.self = self;
 		this.name = name;
 		this.logs = logs;
-		withdraw();
 	}
 
 	/** Makes this instance lead no log, until its next renewal. */
 	void withdraw() {
-		this.logs.forEach((log) -> log.instances().update(List.of(), System.nanoTime()));
+		this.logs.forEach((log) -> log.update(List.of(), System.nanoTime()));
 	}
 
 	void renew(SharedStorage storage) {
@@ -81,7 +67,7 @@ final class Roster {
 		found.stream().findFirst().ifPresent((any) -> this.clock = new Reading(any.now(), System.nanoTime()));
 		report(this.instances, found);
 		this.instances = found;
-		this.logs.forEach((log) -> log.instances().update(members(log.name(), found), validUntil));
+		this.logs.forEach((log) -> log.update(found, validUntil));
 		found.stream()
 			.filter((one) -> one.now() - one.renewed() > (hasLost(one) ? KEEP_LOST_MILLIS : KEEP_MILLIS))
 			.forEach((gone) -> storage.remove(gone.id()));
@@ -110,37 +96,8 @@ final class Roster {
 
 	private Map<String, String> facts() {
 		Map<String, String> facts = new TreeMap<>(Map.of(RELEASE, Integer.toString(Release.CURRENT)));
-		for (DefaultReplicatedLog<?> log : this.logs) {
-			Replica replica = log.replica();
-			if (replica == null || replica.view().failure() == null) {
-				facts.put(LOG + log.name(), Long.toString(log.indexes().decided()));
-				log.instances().effects().forEach((effect) -> facts.put(effectsOf(log.name()) + effect, ""));
-				if (log.instances().isStopped()) {
-					facts.put(STOPPED + log.name(), "");
-				}
-			}
-		}
+		this.logs.forEach((log) -> log.describe(facts));
 		return facts;
-	}
-
-	private static String effectsOf(String log) {
-		return EFFECT + log + "\n";
-	}
-
-	private List<Member> members(String log, List<Instance> found) {
-		String effects = effectsOf(log);
-		return found.stream()
-			.filter((one) -> one.isRunning() && one.facts().containsKey(LOG + log))
-			.map((one) -> new Member(one.id(), one.name(), one.id().equals(this.self),
-					Instant.ofEpochMilli(one.started()), Long.parseLong(one.facts().getOrDefault(LOG + log, "0")),
-					one.facts().containsKey(STOPPED + log),
-					one.facts()
-						.keySet()
-						.stream()
-						.filter((key) -> key.startsWith(effects))
-						.map((key) -> key.substring(effects.length()))
-						.collect(Collectors.toUnmodifiableSet())))
-			.toList();
 	}
 
 	private static void report(List<Instance> before, List<Instance> now) {

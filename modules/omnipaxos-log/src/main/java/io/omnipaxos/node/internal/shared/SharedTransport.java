@@ -11,6 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
@@ -35,18 +39,14 @@ import io.omnipaxos.node.TransportHandler;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.ClockAnswer;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.LogInstances;
-import io.omnipaxos.node.internal.server.LogInstances.Member;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * Answers a node as the only voter of its cluster would, from a storage that all
  * instances share. It has two threads with a connection each, for any number of logs.
  * Thread-safe.
  */
-public final class SharedTransport implements Transport, Release.Source {
+public final class SharedTransport implements Transport, Participants.Source, Release.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(SharedTransport.class);
 
@@ -99,7 +99,12 @@ public final class SharedTransport implements Transport, Release.Source {
 	 * {@link SharedStorage#CONFIGURATION}, and its node ID one that no instance ever had.
 	 */
 	public OmniPaxosNode.Builder configure(OmniPaxosNode.Builder builder) {
-		return builder.transport(this).storage(this.locals).fixedVoters(LogInstances.NO_VOTES);
+		return builder.transport(this).storage(this.locals).fixedVoters(Participants.NO_VOTES);
+	}
+
+	@Override
+	public Participants participantsOf(DefaultReplicatedLog<?> log) {
+		return new Instances(log, this);
 	}
 
 	/**
@@ -113,14 +118,14 @@ public final class SharedTransport implements Transport, Release.Source {
 		for (ReplicatedLog<?> each : handler.logs()) {
 			DefaultReplicatedLog<?> log = (DefaultReplicatedLog<?>) each;
 			logs.add(log);
-			publishers.put(log.name(), new SnapshotPublisher(local(log.name()), log.instances()));
+			publishers.put(log.name(), new SnapshotPublisher(local(log.name()), log));
 		}
-		Roster roster = new Roster(self.pid(), this.name, logs);
+		Roster roster = new Roster(self.pid(), this.name,
+				logs.stream().map((log) -> (Instances) log.participants()).toList());
 		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers, this::fail);
 		LogLoop loop = new LogLoop(this.connections.get(), this.locals.opened(), this::answer, upkeep::offer,
-				(limit) -> logs.forEach((log) -> log.instances().setEntryLimit(limit)), this::fail);
+				this::fail);
 		this.running = new Running(self.pid(), handler, logs, roster, loop, upkeep);
-		logs.forEach((log) -> log.instances().takeLengthAtStartFrom(() -> loop.firstLength(log.name())));
 		open(loop, upkeep);
 		loop.start("omnipaxos-database");
 		upkeep.start("omnipaxos-database-upkeep");
@@ -227,16 +232,8 @@ public final class SharedTransport implements Transport, Release.Source {
 		return (problem != null) ? problem : now.upkeep().contact.problem();
 	}
 
-	/** Returns the running instances that have a log, the oldest first. */
-	public List<InstanceReport> instances(ReplicatedLog<?> log) {
-		LogInstances instances = ((DefaultReplicatedLog<?>) log).instances();
-		Optional<NodeId> leader = instances.leader().map(Member::id);
-		return instances.all()
-			.stream()
-			.map((one) -> new InstanceReport(one.id().value(), one.name(), one.self(),
-					leader.equals(Optional.of(one.id())), one.started().toEpochMilli(),
-					one.self() ? log.indexes().decided() : one.index()))
-			.toList();
+	Optional<LogLoop> loop() {
+		return Optional.ofNullable(this.running).map(Running::loop);
 	}
 
 	/**
@@ -245,11 +242,7 @@ public final class SharedTransport implements Transport, Release.Source {
 	 * @throws IllegalStateException if the node has not been started
 	 */
 	public CompletableFuture<Map<String, Long>> nextLengths() {
-		Running now = this.running;
-		if (now == null) {
-			throw new IllegalStateException("This node has not been started");
-		}
-		return now.loop().nextLengths();
+		return loop().orElseThrow(() -> new IllegalStateException("This node has not been started")).nextLengths();
 	}
 
 	@Override

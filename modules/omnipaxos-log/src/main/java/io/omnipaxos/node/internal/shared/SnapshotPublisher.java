@@ -10,7 +10,8 @@ import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.LogSource;
-import io.omnipaxos.node.internal.server.LogInstances;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * Writes this instance's snapshots of one log to the shared storage, and deletes what
@@ -24,7 +25,7 @@ final class SnapshotPublisher {
 
 	private final LogSource local;
 
-	private final LogInstances instances;
+	private final ReplicatedLog<?> log;
 
 	private final AtomicReference<@Nullable SharedSnapshot> offered = new AtomicReference<>();
 
@@ -46,9 +47,9 @@ final class SnapshotPublisher {
 	/** When a snapshot was found whose old entries this instance has not deleted. */
 	private @Nullable Long unsweptSince;
 
-	SnapshotPublisher(LogSource local, LogInstances instances) {
+	SnapshotPublisher(LogSource local, ReplicatedLog<?> log) {
 		this.local = local;
-		this.instances = instances;
+		this.log = log;
 	}
 
 	/** Takes a snapshot that the replica has installed. May be called by any thread. */
@@ -110,16 +111,19 @@ final class SnapshotPublisher {
 			return false;
 		}
 		long index = (present != null) ? present.index() : 0;
-		return this.instances.leads() || this.ordered > index || snapshot.index() - index >= 2 * this.interval;
+		return this.log.isLeader() || this.ordered > index || snapshot.index() - index >= 2 * this.interval;
 	}
 
 	private boolean sweep(SharedStorage storage) {
 		SharedSnapshot present = this.published;
 		Long since = this.unsweptSince;
-		if (present == null || since == null || !this.instances.leads()) {
+		if (present == null || since == null || !this.log.isLeader()) {
 			return false;
 		}
-		boolean needed = this.instances.all().stream().anyMatch((member) -> member.index() < present.index());
+		boolean needed = Participants.of(this.log)
+			.instances()
+			.stream()
+			.anyMatch((one) -> one.index() < present.index());
 		if (needed && System.nanoTime() - since < KEEP_NANOS) {
 			return false;
 		}

@@ -44,7 +44,7 @@ class NoThreadsTests {
 	private boolean exhausted = true;
 
 	private final DefaultReplicatedLog<String> log = new DefaultReplicatedLog<>("test", TestCluster.TEXTS, this.config,
-			NoThreadsTests::text, false, this::thread);
+			NoThreadsTests::text, false, Participants.Voters::new, this::thread);
 
 	@BeforeEach
 	void start() {

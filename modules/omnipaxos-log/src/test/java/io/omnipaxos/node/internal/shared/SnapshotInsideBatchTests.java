@@ -140,7 +140,6 @@ class SnapshotInsideBatchTests {
 		LocalLog local = new LocalLog(new MemoryStorageFactory("node-4", 0).open(LOG.name()));
 		LogLoop loop = new LogLoop(this.storage, Map.of(LOG.name(), local), (log, message) -> {
 		}, (log, installed) -> {
-		}, (limit) -> {
 		}, (failure) -> {
 		});
 		loop.round();

@@ -1,4 +1,4 @@
-package io.omnipaxos.node.internal.shared;
+package io.omnipaxos.node.internal.server;
 
 /**
  * A running instance that has a log, for operators.

@@ -1,0 +1,145 @@
+package io.omnipaxos.node.internal.shared;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.omnipaxos.core.internal.shared.EntryLimit;
+import io.omnipaxos.core.internal.shared.Instance;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
+
+/**
+ * The running instances that have a log in a shared storage. They know only what they
+ * have written into the {@link Roster}, up to a few seconds ago. Thread-safe.
+ */
+final class Instances implements Participants {
+
+	private final DefaultReplicatedLog<?> log;
+
+	private final SharedTransport transport;
+
+	/** The fact that an instance runs the log. Its value is the length. */
+	private final String lengthFact;
+
+	/** The fact that the state of an instance does not apply the log. */
+	private final String stoppedFact;
+
+	private volatile Set<String> effects = Set.of();
+
+	private volatile BooleanSupplier stopped = () -> false;
+
+	private volatile View view = new View(List.of(), System.nanoTime());
+
+	Instances(DefaultReplicatedLog<?> log, SharedTransport transport) {
+		this.log = log;
+		this.transport = transport;
+		this.lengthFact = "log/" + log.name();
+		this.stoppedFact = "stopped/" + log.name();
+	}
+
+	private String effectFact(String effect) {
+		return "effect/" + this.log.name() + "\n" + effect;
+	}
+
+	@Override
+	public void announce(Set<String> effects, BooleanSupplier stopped) {
+		this.effects = effects;
+		this.stopped = stopped;
+	}
+
+	/** Adds what the row of this instance says about the log. */
+	void describe(Map<String, String> facts) {
+		Replica replica = this.log.replica();
+		if (replica == null || replica.view().failure() == null) {
+			facts.put(this.lengthFact, Long.toString(this.log.indexes().decided()));
+			this.effects.forEach((effect) -> facts.put(effectFact(effect), ""));
+			if (this.stopped.getAsBoolean()) {
+				facts.put(this.stoppedFact, "");
+			}
+		}
+	}
+
+	/** Takes the rows, and the {@link System#nanoTime()} at which the own lease ends. */
+	void update(List<Instance> rows, long validUntil) {
+		this.view = new View(
+				rows.stream().filter((one) -> one.isRunning() && one.facts().containsKey(this.lengthFact)).toList(),
+				validUntil);
+	}
+
+	@Override
+	public boolean haveVotes() {
+		return false;
+	}
+
+	/**
+	 * Returns the oldest instance whose state has not stopped, or the oldest if all have.
+	 * For a moment, two instances may both name themselves.
+	 */
+	@Override
+	public Optional<NodeId> leader() {
+		View now = this.view;
+		List<Instance> rows = (System.nanoTime() - now.validUntil() < 0) ? now.rows() : List.of();
+		Stream<Instance> applying = rows.stream().filter((one) -> !one.facts().containsKey(this.stoppedFact));
+		return Stream.concat(applying, rows.stream()).findFirst().map(Instance::id);
+	}
+
+	private boolean isSelf(NodeId node) {
+		return node.equals(this.log.config().server().pid());
+	}
+
+	@Override
+	public List<NodeId> others() {
+		return this.view.rows().stream().map(Instance::id).filter((id) -> !isSelf(id)).toList();
+	}
+
+	@Override
+	public List<InstanceReport> instances() {
+		NodeId leader = leader().orElse(null);
+		return this.view.rows().stream().map((one) -> report(one, one.id().equals(leader))).toList();
+	}
+
+	private InstanceReport report(Instance one, boolean leads) {
+		boolean self = isSelf(one.id());
+		return new InstanceReport(one.id().value(), one.name(), self, leads, one.started(),
+				self ? this.log.indexes().decided() : Long.parseLong(one.facts().getOrDefault(this.lengthFact, "0")));
+	}
+
+	@Override
+	public Optional<Boolean> hasEffect(NodeId node, String effect) {
+		Stream<Instance> row = this.view.rows().stream().filter((one) -> one.id().equals(node));
+		return Optional.of(row.anyMatch((one) -> one.facts().containsKey(effectFact(effect))));
+	}
+
+	@Override
+	public long lengthAtStart() {
+		return this.transport.loop().map((loop) -> loop.firstLength(this.log.name())).orElse(-1L);
+	}
+
+	@Override
+	public EntryLimit entryLimit() {
+		return this.transport.loop().map(LogLoop::entryLimit).orElse(EntryLimit.NONE);
+	}
+
+	@Override
+	public @Nullable String problem() {
+		return this.transport.problem();
+	}
+
+	@Override
+	public List<String> losses() {
+		return this.transport.losses();
+	}
+
+	private record View(List<Instance> rows, long validUntil) {
+	}
+
+}
