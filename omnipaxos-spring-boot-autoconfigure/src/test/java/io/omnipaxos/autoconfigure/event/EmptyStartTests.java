@@ -86,7 +86,7 @@ class EmptyStartTests {
 		.withBean(JdbcTemplate.class, () -> this.jdbc)
 		.withPropertyValues(NAME, "omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1",
 				"omnipaxos.election-timeout=50ms", "management.endpoints.web.exposure.include=omnipaxos",
-				"management.endpoint.omnipaxos.access=unrestricted");
+				"management.endpoint.omnipaxos.access=UNRESTRICTED");
 
 	private final ApplicationContextRunner inTest = this.node.withUserConfiguration(Hotel.class);
 
