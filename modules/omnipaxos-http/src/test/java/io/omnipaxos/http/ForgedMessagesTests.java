@@ -121,8 +121,8 @@ class ForgedMessagesTests {
 	 * node 5 from them.
 	 */
 	private void sendAll(String introduced) throws IOException {
-		ask("members", "{\"introduced\":%s}".formatted(introduced));
-		ask("members", "{\"introduced\":{\"5\":\"\"}}");
+		ask("members", "{\"known\":{},\"introduced\":%s}".formatted(introduced));
+		ask("members", "{\"known\":{},\"introduced\":{\"5\":\"\"}}");
 		URI uri = URI.create(this.settings.get(ONE) + TestNode.PATH);
 		try (HandMadeStream stream = HandMadeStream.open(uri, HandMadeStream.headers(1))) {
 			for (Envelope question : this.questions) {

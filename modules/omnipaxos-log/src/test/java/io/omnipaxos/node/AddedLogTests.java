@@ -164,9 +164,9 @@ class AddedLogTests {
 		upgrade(2);
 		await().until(() -> log(4, OLD).status().configuration().configurationId() == 3);
 
-		byte[] report = resultOf(Objects.requireNonNull(this.nodes.get(1L))
-			.exchange()
-			.ask(new NodeId(4), "members", "{\"introduced\":{}}".getBytes(StandardCharsets.UTF_8), PATIENCE));
+		byte[] question = "{\"introduced\":{},\"known\":{}}".getBytes(StandardCharsets.UTF_8);
+		PeerExchange exchange = Objects.requireNonNull(this.nodes.get(1L)).exchange();
+		byte[] report = resultOf(exchange.ask(new NodeId(4), "members", question, PATIENCE));
 		assertThat(log(4, ADDED).indexes().accepted()).isZero();
 		assertThat(new String(report, StandardCharsets.UTF_8)).doesNotContain("\"untouched\":true");
 		this.ticks.complete(null);
