@@ -101,21 +101,25 @@ final class ChosenVoters {
 
 	/** The node stops before the cluster has answered, so a copy may be unfinished. */
 	void end() {
-		Stop stop = this.wish.get().stop();
+		Stop stop = wish().stop();
 		if (stop != null && !stop.handOver().isDone()) {
 			stop.finish(Candidacy.lost(this.context.view(), Answer::has));
 		}
 		this.ended.complete(null);
 	}
 
+	private Wish wish() {
+		return Objects.requireNonNull(this.wish.get());
+	}
+
 	private Standing standing() {
 		KnownLogs known = this.context.known();
-		return new Standing(this.wish.get().starts(), this.rules.machine(), known.dropped(), known.told());
+		return new Standing(wish().starts(), this.rules.machine(), known.dropped(), known.told());
 	}
 
 	private @Nullable Presence presence() {
 		Announced stop = this.announced;
-		if (stop == null && this.wish.get().starts() && !this.context.present().nodes().contains(this.context.self())) {
+		if (stop == null && wish().starts() && !this.context.present().nodes().contains(this.context.self())) {
 			return null;
 		}
 		Map<Long, Long> millis = new HashMap<>();
@@ -134,7 +138,7 @@ final class ChosenVoters {
 		if (this.proposed != null) {
 			settle(this.proposed);
 		}
-		Wish wanted = this.wish.get();
+		Wish wanted = wish();
 		Stop stop = wanted.stop();
 		if (stop != null) {
 			handOver(stop, wanted.expectsSuccessor());
