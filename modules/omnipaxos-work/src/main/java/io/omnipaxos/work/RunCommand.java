@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
@@ -23,6 +24,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 *
 	 * @param starts how often it was started since, with this time
 	 */
+	@JsonTypeName("WorkCommand$Begin")
 	record Begin(String id, long turn, String name, int starts) implements RunCommand<Next> {
 
 		@Override
@@ -45,6 +47,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 *
 	 * @param code checksum of the class that runs the work
 	 */
+	@JsonTypeName("WorkCommand$Store")
 	record Store(String id, long turn, long code, String name, Step step) implements RunCommand<Next> {
 
 		@Override
@@ -72,6 +75,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 *
 	 * @param child id of the child
 	 */
+	@JsonTypeName("NewerCommand$Call")
 	record Call(Store step, String child, String method, String argument) implements RunCommand<Next> {
 
 		@Override
@@ -128,6 +132,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	}
 
 	/** Has a step take the next message of its name, or wait for one. */
+	@JsonTypeName("NewerCommand$Receive")
 	record Receive(Store step) implements RunCommand<Next> {
 
 		@Override
@@ -154,6 +159,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 * Drops an answer that the method can't read, unless it was replaced meanwhile. Its
 	 * wait has timed out then.
 	 */
+	@JsonTypeName("NewerCommand$Drop")
 	record Drop(String id, long turn, String name, String json) implements RunCommand<Next> {
 
 		@Override
@@ -175,6 +181,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	}
 
 	/** Stores a step that undoes a work which has no room for it. */
+	@JsonTypeName("NewerCommand$Undo")
 	record Undo(Store step) implements RunCommand<Next> {
 
 		@Override
@@ -191,6 +198,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	}
 
 	/** A step has been running for too long. */
+	@JsonTypeName("NewerCommand$Overdue")
 	record Overdue(String id, long turn, String name) implements RunCommand<@Nullable Void> {
 
 		@Override
@@ -209,6 +217,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 * @param again whether another worker is to continue at once
 	 * @param undoing whether it was undoing the work
 	 */
+	@JsonTypeName("WorkCommand$Pause")
 	record Pause(String id, long turn, boolean again, boolean undoing) implements RunCommand<Next> {
 
 		@Override
@@ -234,6 +243,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	}
 
 	/** Names steps at which a work fails: in parts, as there may be thousands. */
+	@JsonTypeName("WorkCommand$Mark")
 	record Mark(String id, long turn, Set<String> steps) implements RunCommand<Next> {
 
 		@Override
@@ -254,6 +264,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 * @param undoing whether the run was undoing it
 	 * @param outcome its result as JSON, or why it failed
 	 */
+	@JsonTypeName("WorkCommand$End")
 	record End(String id, long turn, boolean undoing, State state,
 			@Nullable String outcome) implements RunCommand<Next> {
 

@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Step.Phase;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R> {
 
 	/** The time of a step has come. */
+	@JsonTypeName("WorkCommand$Wake")
 	record Wake(String id, String name) implements TimerCommand<@Nullable Void> {
 
 		@Override
@@ -27,6 +29,7 @@ sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R>
 	}
 
 	/** A second has passed since so many works of a method were admitted. */
+	@JsonTypeName("NewerCommand$Refill")
 	record Refill(String method, int works) implements TimerCommand<@Nullable Void> {
 
 		@Override
@@ -42,6 +45,7 @@ sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R>
 	}
 
 	/** Works that ended long ago are forgotten. */
+	@JsonTypeName("WorkCommand$Forget")
 	record Forget() implements TimerCommand<@Nullable Void> {
 
 		@Override

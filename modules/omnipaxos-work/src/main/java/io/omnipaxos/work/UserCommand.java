@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeSet;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> {
 
 	/** Starts a work. Answers whether there was none with this id. */
+	@JsonTypeName("WorkCommand$Start")
 	record Start(String id, String method, String argument,
 			@Nullable Map<String, String> trace) implements UserCommand<Boolean> {
 
@@ -41,6 +43,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	}
 
 	/** Forgets a work if it has expired, so that its id can be used again. */
+	@JsonTypeName("NewerCommand$Expire")
 	record Expire(String id) implements UserCommand<@Nullable Void> {
 
 		@Override
@@ -54,6 +57,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	}
 
 	/** Answers a work; tells whether this is the answer that it has. */
+	@JsonTypeName("WorkCommand$Answer")
 	record Answer(String id, String name, String json) implements UserCommand<Boolean> {
 
 		@Override
@@ -84,6 +88,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	 *
 	 * @param key is the same for a repetition
 	 */
+	@JsonTypeName("NewerCommand$Send")
 	record Send(String id, String name, String json, String key) implements UserCommand<Boolean> {
 
 		@Override
@@ -128,6 +133,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	}
 
 	/** Has a work continue now. */
+	@JsonTypeName("WorkCommand$Retry")
 	record Retry(String id) implements UserCommand<@Nullable Void> {
 
 		@Override
@@ -155,6 +161,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	}
 
 	/** Has a work undone. */
+	@JsonTypeName("WorkCommand$Cancel")
 	record Cancel(String id) implements UserCommand<@Nullable Void> {
 
 		@Override

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Their simple names are stored. Nodes of the previous release apply these commands, too,
  * so what they do must not change.
+ * <p>
+ * Snapshots also list the applied commands by their type names. Those of 0.0.5 keep the
+ * names that they had there, or it would refuse every snapshot that has a new field.
  */
 sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R>
 		permits RunCommand, WorkerCommand, UserCommand, TimerCommand {

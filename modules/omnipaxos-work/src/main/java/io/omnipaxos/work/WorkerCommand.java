@@ -3,6 +3,7 @@ package io.omnipaxos.work;
 import java.util.Objects;
 import java.util.Set;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R> {
 
 	/** A node takes part. Answers its number. */
+	@JsonTypeName("WorkCommand$Join")
 	record Join(String lock, Set<String> methods) implements WorkerCommand<Long> {
 
 		@Override
@@ -21,6 +23,7 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 	}
 
 	/** Sets the limits of a method. Zero stands for none. */
+	@JsonTypeName("NewerCommand$Limit")
 	record Limit(String method, int atOnce, int perSecond) implements WorkerCommand<@Nullable Void> {
 
 		@Override
@@ -53,6 +56,7 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 	 *
 	 * @param queued those that it has not begun, and that others get at once
 	 */
+	@JsonTypeName("WorkCommand$Close")
 	record Close(long worker, Set<String> queued) implements WorkerCommand<@Nullable Void> {
 
 		public Close {
@@ -68,6 +72,7 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 	}
 
 	/** A node has stopped, or another one has got its lock. */
+	@JsonTypeName("WorkCommand$Leave")
 	record Leave(long worker) implements WorkerCommand<@Nullable Void> {
 
 		@Override
