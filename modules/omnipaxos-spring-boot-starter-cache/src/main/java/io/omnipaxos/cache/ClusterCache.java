@@ -1,9 +1,10 @@
 package io.omnipaxos.cache;
 
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,8 +31,6 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
 	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-	private static final AtomicBoolean warned = new AtomicBoolean();
-
 	private final String name;
 
 	private final StampedValues values;
@@ -39,6 +38,8 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	private final Freshness freshness;
 
 	private final Supplier<Evictions> evictions;
+
+	private final Set<String> warnings;
 
 	private final @Nullable Call call;
 
@@ -48,6 +49,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 		this.values = new StampedValues(name, local, freshness);
 		this.freshness = freshness;
 		this.evictions = evictions;
+		this.warnings = ConcurrentHashMap.newKeySet();
 		this.call = null;
 	}
 
@@ -57,6 +59,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 		this.values = cache.values;
 		this.freshness = cache.freshness;
 		this.evictions = cache.evictions;
+		this.warnings = cache.warnings;
 		this.call = call;
 	}
 
@@ -172,7 +175,8 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 			update(key, stored, this.call.began);
 		}
 		else if (isUnknownCall()) {
-			warnOfUnknownCall();
+			warnOnce("is used through a wrapper, which hides whether a value was loaded or changed."
+					+ " So each put evicts instead. Remove the wrapper, or use 'sync = true'");
 			evict(key);
 		}
 		else {
@@ -183,6 +187,9 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	private void putByHand(Object key, Object stored) {
 		Miss miss = Misses.remove(this.values, key);
 		if (miss == null) {
+			warnOnce("got a put without a miss. That evicts the key at the other instances, and during the start also"
+					+ " here, so readers must be able to load the value. To fill the cache in advance, call putIfAbsent"
+					+ " in an ApplicationRunner. See docs/guides/caches.md");
 			update(key, stored);
 		}
 		else if (miss.isAnsweredByALoad()) {
@@ -210,10 +217,10 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 				|| type.getEnclosingClass() == TransactionAwareCacheDecorator.class;
 	}
 
-	private void warnOfUnknownCall() {
-		if (!warned.getAndSet(true)) {
-			logger.warn("Cache {} is used through a wrapper, which hides whether a value was loaded or changed."
-					+ " So each put evicts instead. Remove the wrapper, or use 'sync = true'", this.name);
+	/** Reports a use that the start can't see, and that differs from a local cache. */
+	void warnOnce(String use) {
+		if (this.warnings.add(use)) {
+			logger.warn("Cache {} {}", this.name, use);
 		}
 	}
 

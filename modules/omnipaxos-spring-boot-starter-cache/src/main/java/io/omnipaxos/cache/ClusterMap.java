@@ -149,6 +149,8 @@ final class ClusterMap extends AbstractMap<Object, Object> implements Concurrent
 
 		@Override
 		public Stream<E> stream() {
+			ClusterMap.this.cache.warnOnce("lists only the entries of this instance, so evicting the listed keys leaves"
+					+ " old values at the others. To evict by a condition, use removeIf or clear");
 			return entries().map(this.part);
 		}
 
@@ -187,7 +189,7 @@ final class ClusterMap extends AbstractMap<Object, Object> implements Concurrent
 
 		@Override
 		public boolean removeIf(Predicate<? super E> condition) {
-			boolean matches = stream().anyMatch(condition);
+			boolean matches = entries().map(this.part).anyMatch(condition);
 			clear();
 			return matches;
 		}

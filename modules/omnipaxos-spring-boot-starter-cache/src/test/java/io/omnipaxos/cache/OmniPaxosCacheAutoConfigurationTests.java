@@ -2,6 +2,7 @@ package io.omnipaxos.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 
@@ -106,6 +107,26 @@ class OmniPaxosCacheAutoConfigurationTests {
 	void cacheBeanThatIsUsedWithoutItsManagerIsNamed(CapturedOutput output) {
 		this.runner.withUserConfiguration(CacheBean.class)
 			.run((context) -> assertThat(output).contains("The beans [user] use the cache bean 'kept' directly"));
+	}
+
+	@Test
+	void usesThatNeedTheEntriesOfOtherInstancesAreNamedOnce(CapturedOutput output) {
+		this.runner.run((context) -> {
+			context.getBean(Evictions.class).setPatience(Shop.PATIENCE);
+			CaffeineCache cache = prices(context);
+			Set<Object> keys = cache.getNativeCache().asMap().keySet();
+			cache.putIfAbsent("preloaded", 1);
+			assertThat(cache.get("loaded")).isNull();
+			cache.put("loaded", 1);
+			keys.removeIf("loaded"::equals);
+			assertThat(output).doesNotContain("Cache prices");
+			for (String code : List.of("first", "second")) {
+				cache.put(code, 1);
+				keys.forEach(cache::evict);
+			}
+			assertThat(output).containsOnlyOnce("Cache prices got a put without a miss")
+				.containsOnlyOnce("Cache prices lists only the entries of this instance");
+		});
 	}
 
 	@Test
