@@ -49,6 +49,10 @@ final class AllowedClasses {
 		return this.decisions.get(type);
 	}
 
+	boolean isOfTheApplication(Class<?> type) {
+		return isIn(this.own, type);
+	}
+
 	/** Returns what to do about a class that is not allowed. */
 	static String adviceFor(Class<?> type) {
 		return (isIn(DANGEROUS, type) || Proxy.isProxyClass(type))

@@ -2,6 +2,7 @@ package io.omnipaxos.session;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Externalizable;
 import java.io.IOException;
 import java.io.InvalidClassException;
 import java.io.ObjectInputFilter;
@@ -9,12 +10,17 @@ import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AdvisedSupport;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ConfigurableObjectInputStream;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Java serialization for attributes. The writer of the bytes chooses the classes, so they
@@ -26,12 +32,16 @@ final class JavaSerialization {
 
 	static final int MAX_DEPTH = 100;
 
+	private static final Logger logger = LoggerFactory.getLogger(JavaSerialization.class);
+
 	/** The table of a hash map may be longer than the bytes of its entries. */
 	private static final int ELEMENTS_PER_BYTE = 8;
 
 	private final AllowedClasses allowed;
 
 	private final Singletons singletons;
+
+	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
 	JavaSerialization(AllowedClasses allowed, Singletons singletons) {
 		this.allowed = allowed;
@@ -63,6 +73,21 @@ final class JavaSerialization {
 				&& (!AopUtils.isAopProxy(object) || this.allowed.contains(AdvisedSupport.class));
 	}
 
+	/** Returns whether the fields of a class say nothing about what is stored. */
+	static boolean writesItself(Class<?> type) {
+		return Externalizable.class.isAssignableFrom(type) || ReflectionUtils.findMethod(type, "writeReplace") != null
+				|| ReflectionUtils.findMethod(type, "writeObject", ObjectOutputStream.class) != null;
+	}
+
+	private void warnOfDroppedFields(Class<?> type) {
+		if (this.checked.add(type) && this.allowed.isOfTheApplication(type)) {
+			StoredFields.droppedSuperclasses(type)
+				.forEach((parent) -> logger.warn(
+						"A {} in a session loses the fields that it inherits." + " Make {} implement Serializable",
+						type.getName(), parent));
+		}
+	}
+
 	private static RuntimeException rejection(String reason) {
 		return new UncheckedIOException(new InvalidClassException(reason));
 	}
@@ -82,6 +107,9 @@ final class JavaSerialization {
 		protected @Nullable Object replaceObject(@Nullable Object object) {
 			String name = (object == null || canBeStoredByValue(object)) ? null
 					: JavaSerialization.this.singletons.nameOf(object);
+			if (name == null && object instanceof Serializable) {
+				warnOfDroppedFields(object.getClass());
+			}
 			return (name != null) ? new BeanReference(name) : object;
 		}
 

@@ -11,6 +11,8 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
+import jakarta.servlet.DispatcherType;
+import jakarta.servlet.Filter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,9 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
+import org.springframework.session.web.http.CookieHttpSessionIdResolver;
+import org.springframework.session.web.http.CookieSerializer;
+import org.springframework.session.web.http.HttpSessionIdResolver;
 import org.springframework.util.unit.DataSize;
 import org.springframework.web.context.WebApplicationContext;
 
@@ -81,7 +86,8 @@ public final class OmniPaxosSessionAutoConfiguration {
 	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
 	@EnableConfigurationProperties({ Settings.class, SessionProperties.class })
 	@Import({ HttpSessionConfiguration.class, StaticFiles.class, SessionIntegrations.Security.class,
-			SessionIntegrations.Stomp.class, SessionIntegrations.Meters.class, SessionIntegrations.Health.class })
+			SessionIntegrations.Stomp.class, SessionIntegrations.Meters.class, SessionIntegrations.Health.class,
+			SessionIntegrations.Mocks.class })
 	static class Sessions {
 
 		@Bean
@@ -147,6 +153,21 @@ public final class OmniPaxosSessionAutoConfiguration {
 			FilterRegistrationBean<RequestFilter> filter = new FilterRegistrationBean<>(new RequestFilter());
 			filter.setOrder(Math.max(properties.getServlet().getFilterOrder(), Integer.MIN_VALUE + 1) - 1);
 			return filter;
+		}
+
+		@Bean
+		FilterRegistrationBean<Filter> omniPaxosSessionCookieFilter(SessionProperties properties,
+				ObjectProvider<HttpSessionIdResolver> resolver, ObjectProvider<CookieSerializer> serializer) {
+			CookieHttpSessionIdResolver standard = new CookieHttpSessionIdResolver();
+			serializer.ifUnique(standard::setCookieSerializer);
+			return afterSpringSession(new EarlyCookie(resolver.getIfUnique(() -> standard)), properties);
+		}
+
+		static FilterRegistrationBean<Filter> afterSpringSession(Filter filter, SessionProperties properties) {
+			FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
+			registration.setOrder(Math.min(properties.getServlet().getFilterOrder(), Integer.MAX_VALUE - 1) + 1);
+			registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC, DispatcherType.ERROR);
+			return registration;
 		}
 
 	}

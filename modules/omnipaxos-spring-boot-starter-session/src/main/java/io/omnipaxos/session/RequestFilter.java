@@ -26,7 +26,7 @@ final class RequestFilter extends OncePerRequestFilter {
 	private static final ThreadLocal<Known> KNOWN = new ThreadLocal<>();
 
 	/** The attribute in which Spring Session keeps the session for later dispatches. */
-	private static final String CURRENT_SESSION = SessionRepositoryFilter.SESSION_REPOSITORY_ATTR + ".CURRENT_SESSION";
+	static final String CURRENT_SESSION = SessionRepositoryFilter.SESSION_REPOSITORY_ATTR + ".CURRENT_SESSION";
 
 	/** Returns the sessions that the current request knows. Empty outside of requests. */
 	static Map<String, Optional<ClusterSession>> found() {

@@ -1,9 +1,9 @@
 package io.omnipaxos.session;
 
 import java.io.Serializable;
-import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.omnipaxos.session.OmniPaxosSessionAutoConfiguration.Sessions;
@@ -55,6 +55,7 @@ record SetupCheck(ConfigurableApplicationContext context) implements SmartInitia
 	}
 
 	private void checkSecurity() {
+		StoredFields.logins(this.context).forEach((type) -> checkFields("a login with " + type.getName(), type));
 		if (has("org.springframework.security.core.session.SessionRegistryImpl")) {
 			logger.warn("The application's SessionRegistryImpl knows only the logins at this instance, so"
 					+ " maximumSessions holds per instance. Remove that bean, and inject the starter's SessionRegistry");
@@ -108,18 +109,31 @@ record SetupCheck(ConfigurableApplicationContext context) implements SmartInitia
 		}
 	}
 
-	/** An interface or an abstract class says nothing about the bean's own class. */
+	private void checkFields(String subject, Class<?> type) {
+		if (this.context.containsBean("springSessionConversionService")) {
+			return;
+		}
+		try {
+			Set<String> obstacles = StoredFields.obstacles(type, this.context);
+			if (!obstacles.isEmpty()) {
+				logger.warn(
+						"A session can't store {}, so requests will fail or find empty fields. Make {} implement"
+								+ " Serializable, or make fields that need not be stored transient",
+						subject, String.join(", ", obstacles));
+			}
+		}
+		catch (IllegalStateException | TypeNotPresentException | LinkageError ex) {
+			logger.debug("The fields of {} refer to a missing class, and were not checked", subject, ex);
+		}
+	}
+
 	private void checkSessionScoped(String name) {
 		Class<?> type = this.context.getType(name, false);
 		if (type == null) {
 			return;
 		}
 		String bean = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
-		if (!Serializable.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())
-				&& !this.context.containsBean("springSessionConversionService")) {
-			logger.warn("Requests that use the session-scoped bean '{}' will fail, because it can't be stored. Make {}"
-					+ " implement Serializable", bean, type.getName());
-		}
+		checkFields("the session-scoped bean '%s'".formatted(bean), type);
 		if (hasDestroyMethod(type)) {
 			logger
 				.warn("Spring Session does not call the @PreDestroy or destroy method of the session-scoped bean '{}'."

@@ -75,7 +75,8 @@ class LogoutTests {
 		CompletableFuture<Integer> closed = connect(2, path);
 		logIn(1, user);
 		get(3, "/logout");
-		assertThat(closed.get(20, TimeUnit.SECONDS)).isEqualTo(1008);
+		// Tomcat closes without the status if it can't send that within 50 ms.
+		assertThat(closed.get(20, TimeUnit.SECONDS)).isIn(1008, 1006);
 		assertThat(anonymous).isNotDone();
 	}
 

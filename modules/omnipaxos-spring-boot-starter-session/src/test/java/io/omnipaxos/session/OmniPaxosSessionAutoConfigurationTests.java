@@ -171,7 +171,18 @@ class OmniPaxosSessionAutoConfigurationTests {
 						"destroy method of the session-scoped bean 'sessionCart'",
 						"HttpSessionIdListener " + Renames.class.getName(),
 						"HttpSessionAttributeListener " + Writes.class.getName())
-				.doesNotContain("HttpSessionEventPublisher", "'sessionCart' will fail"));
+				.doesNotContain("HttpSessionEventPublisher", "store the session-scoped bean 'sessionCart'"));
+	}
+
+	@Test
+	void fieldsThatAreNotStoredGetWarnings(CapturedOutput output) {
+		this.runner.run((context) -> {
+			assertThat(output).contains("can't store a login with " + StoredFieldsTests.Login.class.getName());
+			AttributeCodec codec = context.getBean(AttributeCodec.class);
+			codec.encode("first", new StoredFieldsTests.Account());
+			codec.encode("second", new StoredFieldsTests.Account());
+			assertThat(output).containsOnlyOnce("Account in a session loses the fields that it inherits");
+		});
 	}
 
 	@Test

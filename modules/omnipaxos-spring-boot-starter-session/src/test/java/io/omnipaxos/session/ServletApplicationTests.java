@@ -1,5 +1,7 @@
 package io.omnipaxos.session;
 
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.Serializable;
 import java.net.CookieManager;
 import java.net.URI;
@@ -8,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
@@ -74,6 +79,20 @@ class ServletApplicationTests {
 	void emptyAnswerHasTheCookieOfItsSession() throws Exception {
 		assertThat(get(1, "/login?user=ann").headers().firstValue("Content-Length")).hasValue("0");
 		assertThat(get(2, "/user").body()).isEqualTo("ann");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/late-form", "/formatted" })
+	void longPageHasTheCookieOfItsSession(String page) throws Exception {
+		assertThat(get(1, page).headers().allValues("Set-Cookie")).hasSize(1);
+		assertThat(get(2, "/user").body()).isEqualTo("reader");
+	}
+
+	@Test
+	void redirectWithAStatusHasTheCookieOfItsSession() throws Exception {
+		HttpResponse<String> redirect = get(1, "/see-other");
+		assertThat(redirect.statusCode()).isEqualTo(303);
+		assertThat(get(2, redirect.headers().firstValue("Location").orElseThrow()).body()).isEqualTo("guest");
 	}
 
 	@Test
@@ -206,6 +225,27 @@ class ServletApplicationTests {
 			request.getSession().setAttribute("user", user);
 			request.changeSessionId();
 			return "";
+		}
+
+		/** Tomcat buffers twice as many characters as it reports. */
+		@GetMapping("/late-form")
+		void lateForm(HttpServletRequest request, HttpServletResponse response) throws IOException {
+			PrintWriter page = response.getWriter();
+			page.write("a".repeat(response.getBufferSize() + 1000));
+			request.getSession().setAttribute("user", "reader");
+			page.write("z".repeat(50_000));
+		}
+
+		@GetMapping("/formatted")
+		void formatted(HttpSession session, HttpServletResponse response) throws IOException {
+			session.setAttribute("user", "reader");
+			response.getWriter().printf(Locale.ROOT, "%50000s", "end");
+		}
+
+		@GetMapping("/see-other")
+		void seeOther(HttpSession session, HttpServletResponse response) throws IOException {
+			session.setAttribute("user", "guest");
+			response.sendRedirect("/user", HttpServletResponse.SC_SEE_OTHER);
 		}
 
 		@GetMapping("/user")
