@@ -352,9 +352,10 @@ public final class IncomingStreams {
 				"Stop it, or add it to the cluster again.");
 	}
 
-	/** Stops accepting new streams. */
+	/** Stops accepting new streams, and cuts those that no peer is going to end. */
 	public synchronized void close() {
 		this.closed = true;
+		cutSilent(SILENT_NANOS);
 	}
 
 	/**

@@ -19,6 +19,10 @@ public interface BodyWait {
 	 */
 	void await() throws IOException;
 
+	/** Ends a read that waits in the server, if an interrupt does not. For any thread. */
+	default void cut() {
+	}
+
 	/** Ends all waiting. May be called by any thread. */
 	default void close() {
 	}

@@ -43,6 +43,8 @@ public final class ServletExchange implements StreamExchange, AsyncListener {
 
 	private BodyWait bodyWait = BodyWait.IN_THE_SERVER;
 
+	private final InterruptibleReads reads = new InterruptibleReads();
+
 	private ServletExchange(AsyncContext context) {
 		this.context = context;
 	}
@@ -70,11 +72,17 @@ public final class ServletExchange implements StreamExchange, AsyncListener {
 			@Override
 			public int read(byte[] bytes, int offset, int length) throws IOException {
 				checkOpen();
-				if (body.available() == 0 && !body.isFinished()) {
-					waiting.await();
-					checkOpen();
+				ServletExchange.this.reads.begin();
+				try {
+					if (body.available() == 0 && !body.isFinished()) {
+						waiting.await();
+						checkOpen();
+					}
+					return body.read(bytes, offset, length);
 				}
-				return body.read(bytes, offset, length);
+				finally {
+					ServletExchange.this.reads.end();
+				}
 			}
 
 		};
@@ -153,11 +161,17 @@ public final class ServletExchange implements StreamExchange, AsyncListener {
 		return true;
 	}
 
-	/** Does nothing, because servlet containers give no access to their connections. */
+	/**
+	 * Makes the reader fail, which then ends the request. Servlet containers give no
+	 * access to their connections, and a graceful shutdown would wait for this request.
+	 */
 	@Override
-	public void cut() {
-		// The container ends the request when its connection has been silent for too
-		// long.
+	public synchronized void cut() {
+		// Afterwards, the connection may carry another request.
+		if (!this.ended) {
+			this.bodyWait.cut();
+			this.reads.interrupt();
+		}
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 
 import org.apache.coyote.ActionCode;
 import org.apache.coyote.Request;
@@ -34,6 +35,8 @@ public final class TomcatSocket implements BodyWait {
 
 	private final SocketWrapperBase<?> socket;
 
+	private final SocketChannel connection;
+
 	private final boolean encrypted;
 
 	private final Selector selector = Selector.open();
@@ -41,9 +44,10 @@ public final class TomcatSocket implements BodyWait {
 	private TomcatSocket(Request request, SocketWrapperBase<?> socket, NioChannel channel) throws IOException {
 		this.request = request;
 		this.socket = socket;
+		this.connection = channel.getIOChannel();
 		this.encrypted = channel instanceof SecureNioChannel;
 		try {
-			channel.getIOChannel().register(this.selector, SelectionKey.OP_READ);
+			this.connection.register(this.selector, SelectionKey.OP_READ);
 		}
 		catch (IOException | RuntimeException ex) {
 			this.selector.close();
@@ -97,6 +101,20 @@ public final class TomcatSocket implements BodyWait {
 		// Only a read that does not block tells what TLS has buffered.
 		this.request.action(ActionCode.AVAILABLE, true);
 		return this.request.getAvailable() > 0;
+	}
+
+	/**
+	 * Tomcat ignores interrupts. This way, it reads the end of the connection, and closes
+	 * it itself.
+	 */
+	@Override
+	public void cut() {
+		try {
+			this.connection.shutdownInput();
+		}
+		catch (IOException ex) {
+			logger.debug("The connection of a stream was already lost", ex);
+		}
 	}
 
 	@Override

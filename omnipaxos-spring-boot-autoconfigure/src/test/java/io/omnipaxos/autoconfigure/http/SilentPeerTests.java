@@ -1,0 +1,63 @@
+package io.omnipaxos.autoconfigure.http;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * A peer has opened its stream, and then freezes. No timeout ends the stream or the wait
+ * for it.
+ */
+@Tag("full")
+class SilentPeerTests {
+
+	private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+	private static final String[] NO_TIMEOUTS = { "spring.lifecycle.timeout-per-shutdown-phase=1h",
+			"server.tomcat.connection-timeout=1h", "server.jetty.connection-idle-timeout=1h",
+			"omnipaxos.transport.silence-timeout=10m" };
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Tomcat", "Jetty" })
+	void theApplicationStops(String server) throws IOException {
+		try (ConfigurableApplicationContext application = server.equals("Tomcat")
+				? StreamApplication.onTomcat(NO_TIMEOUTS) : StreamApplication.onJetty(NO_TIMEOUTS);
+				Socket peer = new Socket(InetAddress.getLoopbackAddress(),
+						application.getEnvironment().getRequiredProperty("local.server.port", int.class))) {
+			peer.getOutputStream().write(streamWithOneFrame().getBytes(StandardCharsets.ISO_8859_1));
+			OmniPaxosNode node = application.getBean(OmniPaxosNode.class);
+			await().atMost(PATIENCE).until(() -> node.transport().connections().get(new NodeId(2)).bytesReceived() > 0);
+
+			assertThat(CompletableFuture.runAsync(application::close)).succeedsWithin(PATIENCE);
+		}
+	}
+
+	private static String streamWithOneFrame() {
+		String json = """
+				{"log":"any","messages":[{"from":2,"to":1,"configuration":1,\
+				"HeartbeatRequest":{"session":1,"round":1}}]}""";
+		String frame = "\0\0\0" + (char) json.length() + json;
+		List<String> lines = new ArrayList<>(List.of("POST /omnipaxos/stream HTTP/1.1", "Host: localhost",
+				"Content-Type: application/json", "Transfer-Encoding: chunked"));
+		StreamApplication.opening(1).forEach((name, value) -> lines.add(name + ": " + value));
+		lines.addAll(List.of("", Integer.toHexString(frame.length()), frame, ""));
+		return String.join("\r\n", lines);
+	}
+
+}
