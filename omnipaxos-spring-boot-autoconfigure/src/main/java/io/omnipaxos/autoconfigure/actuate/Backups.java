@@ -67,23 +67,35 @@ final class Backups {
 	 * not one that opens all endpoints, such as for the levels of loggers.
 	 */
 	static Backups asConfigured(OmniPaxosNode node, Environment environment) {
-		return new Backups(node,
-				Binder.get(environment).bind(ACCESS, Access.class).orElse(Access.READ_ONLY) == Access.UNRESTRICTED);
+		return new Backups(node, ownAccess(environment) == Access.UNRESTRICTED);
 	}
 
 	/**
-	 * Takes a backup.
+	 * Returns the access that the endpoint has without the settings for all endpoints.
+	 */
+	static Access ownAccess(Environment environment) {
+		return Binder.get(environment).bind(ACCESS, Access.class).orElseGet(() -> Access.READ_ONLY);
+	}
+
+	/**
+	 * Returns the operation that takes a backup.
 	 * @param kind {@code true}, or {@code local} for what this node has without asking
 	 * the others
 	 */
-	WebEndpointResponse<?> take(String who, String kind) {
+	Operation<Object> operation(String kind) {
+		return new Operation<>((who) -> take(who, kind), (reason) -> new OperationAnswer(null, reason),
+				(health) -> false);
+	}
+
+	private WebEndpointResponse<Object> take(String who, String kind) {
 		if (!this.allowed) {
 			return refused(who, FORBIDDEN,
 					"A backup has all data, so it needs '%s=unrestricted'. Protect the endpoint before you set that"
 						.formatted(ACCESS));
 		}
 		if (!kind.equals("true") && !kind.equals("local")) {
-			return Operations.bad("'backup' must be true, or \"local\" for what this node has if there is no majority");
+			throw new IllegalArgumentException(
+					"'backup' must be true, or \"local\" for what this node has if there is no majority");
 		}
 		if (!this.turn.tryAcquire()) {
 			return refused(who, CONFLICT, "This node is writing another backup. Send the request again later");
@@ -146,7 +158,7 @@ final class Backups {
 		}
 	}
 
-	private static WebEndpointResponse<OperationAnswer> refused(String who, int status, String reason) {
+	private static WebEndpointResponse<Object> refused(String who, int status, String reason) {
 		logger.warn("{} gets no backup: {}", who, reason);
 		return new WebEndpointResponse<>(new OperationAnswer(null, reason), status);
 	}

@@ -33,8 +33,9 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	OmniPaxosEndpoint omniPaxosEndpoint(OmniPaxosNode node, OmniPaxosProperties properties,
 			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
 			Environment environment) {
-		return new OmniPaxosEndpoint(node, properties.tickInterval(), states::stream, watch.health(),
-				guard.getIfAvailable(), Backups.asConfigured(node, environment));
+		return new OmniPaxosEndpoint(
+				new Operations(node, states::stream, guard.getIfAvailable(), Backups.asConfigured(node, environment)),
+				properties.tickInterval(), watch.health());
 	}
 
 }

@@ -1,19 +1,26 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -23,8 +30,17 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
-/** Executes the operations of operators, logs the users, and answers in limited time. */
-final class Operations {
+/**
+ * Defines each operation of operators: its parameters, what it does, and when health
+ * advises it.
+ *
+ * @param node the node to operate
+ * @param states replicated states on it
+ * @param guard holds writes after an empty start, or {@code null}
+ * @param backups takes backups of it
+ */
+record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable EmptyStartGuard guard,
+		Backups backups) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Operations.class);
 
@@ -32,146 +48,196 @@ final class Operations {
 
 	private static final int CONFLICT = 409;
 
-	private final OmniPaxosNode node;
+	private static final Operation<?> NONE = invalid("Name nodes to 'add' or 'remove', a node to 'drain' or"
+			+ " 'takeBack', or the next configuration with 'configurationId' and 'nodes'. Or set 'alone', 'backup' or"
+			+ " 'acceptEmptyStart' to true");
 
-	private final Supplier<Stream<Replicated<?>>> states;
-
-	private final @Nullable EmptyStartGuard guard;
-
-	Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable EmptyStartGuard guard) {
-		this.guard = guard;
-		this.node = node;
-		this.states = states;
+	/** Returns the operation on the cluster that a request asks for. */
+	Operation<?> of(ForCluster request) {
+		Map<String, Operation<?>> asked = new LinkedHashMap<>();
+		if (request.configurationId != null || request.nodes != null) {
+			asked.put((request.configurationId != null) ? "configurationId" : "nodes",
+					(request.configurationId != null && request.nodes != null)
+							? end(request.configurationId, request.nodes) : NONE);
+		}
+		Optional.ofNullable(request.drain)
+			.ifPresent((pid) -> asked.put("drain", awaiting("drain node " + pid, () -> this.node.drain(new NodeId(pid)),
+					"Node %s leads no log, and lets others lead".formatted(pid))));
+		Optional.ofNullable(request.takeBack)
+			.ifPresent((pid) -> asked.put("takeBack", awaiting("take node %s back".formatted(pid),
+					() -> this.node.takeBack(new NodeId(pid)), "Node %s may lead again".formatted(pid))));
+		if (request.add != null || request.remove != null) {
+			asked.put((request.add != null) ? "add" : "remove", changeMembers(request.add, request.remove));
+		}
+		if (Boolean.TRUE.equals(request.alone)) {
+			asked.put("alone", Operation.ending(this::continueAlone)
+				.advisedIf(
+						reports(this.node.logs(), HealthCode.NO_QUORUM).and((health) -> this.node.canContinueAlone())));
+		}
+		Optional.ofNullable(request.backup).ifPresent((kind) -> asked.put("backup", this.backups.operation(kind)));
+		if (Boolean.TRUE.equals(request.acceptEmptyStart)) {
+			asked.put("acceptEmptyStart", Operation.of(this::acceptEmptyStart)
+				.advisedIf(reports(this.node.logs(), HealthCode.EMPTY_START, HealthCode.POSITION_TAKEN)));
+		}
+		return (asked.size() > 1)
+				? invalid("Send '%s' in separate requests".formatted(String.join("' and '", asked.keySet())))
+				: asked.values().stream().findFirst().orElse(NONE);
 	}
 
-	WebEndpointResponse<OperationAnswer> drain(String who, long pid) {
-		return answer(who, "drain node %s".formatted(pid), this.node.drain(new NodeId(pid)),
-				"Node %s leads no log, and lets others lead".formatted(pid));
+	Operation<ConfigurationEnding> end(int configurationId, String nodes) {
+		return Operation.ending((who) -> new ConfigurationEnds(this.node).end(configurationId, nodes));
 	}
 
-	WebEndpointResponse<OperationAnswer> takeBack(String who, long pid) {
-		return answer(who, "take node %s back".formatted(pid), this.node.takeBack(new NodeId(pid)),
-				"Node %s may lead again".formatted(pid));
+	private Operation<?> changeMembers(@Nullable String add, @Nullable String remove) {
+		boolean addsSelf = remove == null && Long.toString(this.node.config().server().pid().value()).equals(add);
+		return Operation.ending((who) -> {
+			MemberChange change = MemberChangeText.read(add, remove);
+			logger.info("{} asked to {}", who, change);
+			return ConfigurationEnds.answer(this.node.changeMembers(change, PATIENCE).whenComplete((next, failure) -> {
+				if (failure != null) {
+					logger.info("{} asked to {}, which was not done: {}", who, change, failure.getMessage());
+				}
+			}));
+		}).advisedIf(reports(this.node.logs(), HealthCode.VOTE_LOST, HealthCode.NO_VOTE).and((health) -> addsSelf));
 	}
 
-	/** Changes the members of the cluster while its logs keep running. */
-	CompletableFuture<ClusterConfig> changeMembers(String who, MemberChange change) {
-		logger.info("{} asked to {}", who, change);
-		return this.node.changeMembers(change, PATIENCE).whenComplete((next, failure) -> {
-			if (failure != null) {
-				logger.info("{} asked to {}, which was not done: {}", who, change, failure.getMessage());
-			}
-		});
-	}
-
-	/** Continues the cluster without its other voters. */
-	CompletableFuture<ClusterConfig> continueAlone(String who) {
+	private WebEndpointResponse<ConfigurationEnding> continueAlone(String who) {
 		logger.warn("{} asked this node to continue without the other voters. That loses what only they have. Steps and"
 				+ " effects may repeat, and projections may repeat or skip events. See"
 				+ " docs/advanced/lost-majority.md", who);
-		return this.node.continueAlone().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		return ConfigurationEnds
+			.answer(this.node.continueAlone().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
 	}
 
 	/** Continues without the data of an earlier release, or of another cluster. */
-	WebEndpointResponse<OperationAnswer> acceptEmptyStart(String who) {
+	private WebEndpointResponse<OperationAnswer> acceptEmptyStart(String who) {
 		logger.warn("{} asked to continue without the data that is missing", who);
 		List<String> logs = this.node.acceptEmptyStart();
 		if (!logs.isEmpty()) {
-			return new WebEndpointResponse<>(new OperationAnswer(
-					("The logs %s start empty once all voters have them. If a projection has followed one,"
-							+ " all writes then stop until you send this again")
-						.formatted(logs),
-					null));
+			return done("The logs " + logs + " start empty once all voters have them. If a projection has followed one,"
+					+ " all writes then stop until you send this again");
 		}
 		try {
 			return (this.guard != null && this.guard.acceptEmptyStart())
-					? new WebEndpointResponse<>(
-							new OperationAnswer("The cluster takes writes, and its projections start over", null))
-					: new WebEndpointResponse<>(
-							new OperationAnswer(null,
-									"No log is missing, and no position of a projection belongs to another cluster"),
-							CONFLICT);
+					? done("The cluster takes writes, and its projections start over") : refused(CONFLICT,
+							"No log is missing, and no position of a projection belongs to another cluster");
 		}
 		catch (RuntimeException ex) {
 			logger.info("{} asked to accept the empty start, which was not done", who, ex);
-			return new WebEndpointResponse<>(new OperationAnswer(null, ex.getMessage()),
-					WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+			return refused(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage());
 		}
 	}
 
-	/** Runs an operation on one log. */
-	WebEndpointResponse<OperationAnswer> perform(String who, ReplicatedLog<?> log, String operation, @Nullable Long pid,
-			@Nullable Long index) {
+	Optional<ReplicatedLog<?>> log(String name) {
+		return this.node.logs().stream().filter((log) -> log.name().equals(name)).findFirst();
+	}
+
+	/** Returns the operation on one log that a request asks for. */
+	Operation<OperationAnswer> of(ReplicatedLog<?> log, ForLog request) {
 		String name = log.name();
-		return switch (operation) {
-			case "snapshot" -> answer(who, "take a snapshot of " + name, log.snapshot(false),
-					"The decided entries of %s are in a snapshot".formatted(name));
-			case "trim" -> (index == null) ? bad("'trim' needs an 'index', the first one to keep")
-					: answer(who, "trim %s up to %s".formatted(name, index), this.node.trim(name, index),
+		String operation = String.valueOf(request.operation);
+		Long pid = request.node;
+		Long index = request.index;
+		return (request.listener != null) ? ofListener(log, operation, request.listener) : switch (operation) {
+			// The logs share the memory, so a snapshot of any of them makes room.
+			case "snapshot" -> awaiting("take a snapshot of " + name, () -> log.snapshot(false),
+					"The decided entries of %s are in a snapshot".formatted(name))
+				.advisedIf(reports(this.node.logs(), HealthCode.STORAGE_FULL));
+			case "trim" -> (index == null) ? invalid("'trim' needs an 'index', the first one to keep")
+					: awaiting("trim %s up to %s".formatted(name, index), () -> this.node.trim(name, index),
 							"%s begins at %s".formatted(name, index));
-			case "lead" -> (pid == null) ? bad("'lead' needs a 'node', which becomes the leader")
-					: answer(who, "have node %s lead %s".formatted(pid, name), this.node.lead(name, new NodeId(pid)),
+			case "lead" -> (pid == null) ? invalid("'lead' needs a 'node', which becomes the leader")
+					: awaiting("have node %s lead %s".formatted(pid, name), () -> this.node.lead(name, new NodeId(pid)),
 							"Node %s leads %s".formatted(pid, name));
-			case "renew" -> toState(name, operation,
-					(state) -> answer(who, "replace the state of %s by that of the others".formatted(name),
-							state.takeFromOthers(), "This node now has the same state as the others for " + name));
-			case "reset-time" -> toState(name, operation, (state) -> answer(who, "reset the time of %s".formatted(name),
-					state.resetTime(), "Commands of %s now get the time of the clocks".formatted(name)));
-			case "pause", "resume", "forget" -> bad("'%s' needs the name of a 'listener'".formatted(operation));
-			default -> bad(("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause', 'resume'"
-					+ " or 'forget', and not '%s'")
-				.formatted(operation));
+			case "renew" -> awaiting("replace the state of %s by that of the others".formatted(name),
+					() -> state(name, operation).takeFromOthers(),
+					"This node now has the same state as the others for " + name)
+				.advisedIf(reports(List.of(log), HealthCode.STATE_DIVERGED));
+			case "reset-time" -> awaiting("reset the time of " + name, () -> state(name, operation).resetTime(),
+					"Commands of %s now get the time of the clocks".formatted(name))
+				.advisedIf(reports(List.of(log), HealthCode.CLOCK_OFF, HealthCode.STATE_FAILED));
+			case "pause", "resume", "forget" -> invalid("'%s' needs the name of a 'listener'".formatted(operation));
+			default -> invalid("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause',"
+					+ " 'resume' or 'forget', and not '" + operation + "'");
 		};
 	}
 
-	/** Pauses or resumes a listener on this node, or removes an effect. */
-	WebEndpointResponse<OperationAnswer> perform(String who, ReplicatedLog<?> log, String operation, String listener) {
-		if (operation.equals("forget")) {
-			String effect = ForeignText.of(listener);
-			return toState(log.name(), operation,
-					(state) -> answer(who, "forget the effect %s".formatted(effect), state.effects().forget(listener),
-							"No event of %s is open for %s any more".formatted(log.name(), effect)));
-		}
-		boolean pause = operation.equals("pause");
-		if (!pause && !operation.equals("resume")) {
-			return bad("A 'listener' can 'pause', 'resume' or 'forget', and not '%s'".formatted(operation));
-		}
-		logger.info("{} asked to {} the listener {} of {}", who, operation, ForeignText.of(listener), log.name());
-		if (pause ? log.pause(listener) : log.resume(listener)) {
-			return new WebEndpointResponse<>(new OperationAnswer(
-					"%s %s on this node".formatted(listener, pause ? "is paused" : "continues"), null));
-		}
-		return bad("%2$s has no listener '%1$s' on this node that can be paused".formatted(listener, log.name()));
+	private Operation<OperationAnswer> ofListener(ReplicatedLog<?> log, String operation, String listener) {
+		String shown = ForeignText.of(listener);
+		Operation<OperationAnswer> switching = Operation.of((who) -> {
+			logger.info("{} asked to {} the listener {} of {}", who, operation, shown, log.name());
+			boolean pause = operation.equals("pause");
+			return (pause ? log.pause(listener) : log.resume(listener))
+					? done("%s %s on this node".formatted(listener, pause ? "is paused" : "continues"))
+					: refused(WebEndpointResponse.STATUS_BAD_REQUEST,
+							"%s has no listener '%s' on this node that can be paused".formatted(log.name(), listener));
+		});
+		return switch (operation) {
+			case "pause" -> switching;
+			case "resume" -> switching.advisedIf((health) -> log.subscriptions()
+				.stream()
+				.anyMatch((one) -> one.name().equals(listener) && one.condition() == Condition.FAILED));
+			case "forget" ->
+				awaiting("forget the effect " + shown, () -> state(log.name(), operation).effects().forget(listener),
+						"No event of %s is open for %s any more".formatted(log.name(), shown))
+					.advisedIf(reports(List.of(log), HealthCode.EFFECT_BEHIND));
+			default -> invalid("A 'listener' can 'pause', 'resume' or 'forget', and not '%s'".formatted(operation));
+		};
 	}
 
-	private WebEndpointResponse<OperationAnswer> toState(String name, String operation,
-			Function<Replicated<?>, WebEndpointResponse<OperationAnswer>> action) {
+	private Replicated<?> state(String name, String operation) {
 		return Stream.concat(this.states.get(), Replicated.allOn(this.node).stream())
 			.filter((state) -> state.log().name().equals(name))
 			.findFirst()
-			.map(action)
-			.orElseGet(() -> bad(
+			.orElseThrow(() -> new IllegalArgumentException(
 					"'%s' is for replicated states, and %s is not the log of one".formatted(operation, name)));
 	}
 
-	static WebEndpointResponse<OperationAnswer> bad(String reason) {
-		return new WebEndpointResponse<>(new OperationAnswer(null, reason), WebEndpointResponse.STATUS_BAD_REQUEST);
+	private static Predicate<NodeHealth> reports(Collection<? extends ReplicatedLog<?>> logs, HealthCode... codes) {
+		return (health) -> logs.stream()
+			.map(health::reason)
+			.anyMatch((reason) -> reason != null && List.of(codes).contains(reason.code()));
 	}
 
-	private WebEndpointResponse<OperationAnswer> answer(String who, String what, CompletableFuture<Void> future,
+	private static Operation<OperationAnswer> awaiting(String what, Supplier<CompletableFuture<Void>> start,
 			String done) {
-		logger.info("{} asked to {}", who, what);
-		return future.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).handle((nothing, failure) -> {
-			if (failure == null) {
-				return new WebEndpointResponse<>(new OperationAnswer(done, null));
-			}
-			Throwable cause = (failure.getCause() != null) ? failure.getCause() : failure;
-			String reason = (cause instanceof TimeoutException)
-					? "It is still in progress after %s seconds".formatted(PATIENCE.toSeconds())
-					: String.valueOf(cause.getMessage());
-			logger.info("{} asked to {}, which was not done: {}", who, what, reason);
-			return new WebEndpointResponse<>(new OperationAnswer(null, reason), CONFLICT);
-		}).join();
+		return Operation.of((who) -> {
+			CompletableFuture<Void> future = start.get();
+			logger.info("{} asked to {}", who, what);
+			return future.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).handle((nothing, failure) -> {
+				if (failure == null) {
+					return done(done);
+				}
+				Throwable cause = (failure.getCause() != null) ? failure.getCause() : failure;
+				String reason = (cause instanceof TimeoutException)
+						? "It is still in progress after %s seconds".formatted(PATIENCE.toSeconds())
+						: String.valueOf(cause.getMessage());
+				logger.info("{} asked to {}, which was not done: {}", who, what, reason);
+				return refused(CONFLICT, reason);
+			}).join();
+		});
+	}
+
+	private static Operation<OperationAnswer> invalid(String reason) {
+		return Operation.of((who) -> refused(WebEndpointResponse.STATUS_BAD_REQUEST, reason));
+	}
+
+	private static WebEndpointResponse<OperationAnswer> done(String result) {
+		return new WebEndpointResponse<>(new OperationAnswer(result, null));
+	}
+
+	private static WebEndpointResponse<OperationAnswer> refused(int status, @Nullable String reason) {
+		return new WebEndpointResponse<>(new OperationAnswer(null, reason), status);
+	}
+
+	/** The parameters of {@code OmniPaxosEndpoint.change}. */
+	record ForCluster(@Nullable Integer configurationId, @Nullable String nodes, @Nullable Long drain,
+			@Nullable Long takeBack, @Nullable String add, @Nullable String remove, @Nullable Boolean alone,
+			@Nullable String backup, @Nullable Boolean acceptEmptyStart) {
+	}
+
+	/** The parameters of {@code OmniPaxosEndpoint.operate}. */
+	record ForLog(@Nullable String operation, @Nullable Long node, @Nullable Long index, @Nullable String listener) {
 	}
 
 }

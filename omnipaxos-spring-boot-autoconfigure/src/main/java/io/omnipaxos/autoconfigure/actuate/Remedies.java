@@ -3,27 +3,21 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.SubscriptionStatus;
-import io.omnipaxos.node.health.HealthCode;
-import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
 import io.omnipaxos.node.health.NodeHealth;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
@@ -52,11 +46,9 @@ final class Remedies {
 
 	private static final int FORBIDDEN = 403;
 
-	private final OmniPaxosNode node;
-
 	private final NodeHealth health;
 
-	private final OmniPaxosEndpoint endpoint;
+	private final Operations operations;
 
 	private final List<String> secrets;
 
@@ -66,11 +58,9 @@ final class Remedies {
 	 * Creates the remedies.
 	 * @param operable whether the application lets its own users operate the endpoint
 	 */
-	Remedies(OmniPaxosNode node, NodeHealth health, OmniPaxosEndpoint endpoint, List<String> secrets,
-			boolean operable) {
-		this.node = node;
+	Remedies(NodeHealth health, Operations operations, List<String> secrets, boolean operable) {
 		this.health = health;
-		this.endpoint = endpoint;
+		this.operations = operations;
 		this.secrets = secrets;
 		this.operable = operable;
 	}
@@ -98,13 +88,13 @@ final class Remedies {
 	 * @return nothing if the request is left to the endpoint
 	 */
 	Optional<Answer> answer(String log, byte[] body, Caller caller) {
-		Remedy remedy = advised(log, body);
-		if (remedy == null) {
+		Operation<?> remedy = parse(log, body).orElse(null);
+		if (remedy == null || !remedy.advice().test(this.health)) {
 			return Optional.empty();
 		}
 		String name = nameOf(caller);
 		if (name != null) {
-			return Optional.ofNullable(remedy.run(new Operator(name))).map(Answer::of);
+			return Optional.of(Answer.of(remedy.run(name)));
 		}
 		return this.operable ? Optional.empty()
 				: Optional.of(Answer.of(new WebEndpointResponse<>(Map.of("reason", whoMay()), FORBIDDEN)));
@@ -133,74 +123,19 @@ final class Remedies {
 		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
-	private @Nullable Remedy advised(String name, byte[] body) {
-		JsonNode request;
+	private Optional<Operation<?>> parse(String log, byte[] body) {
+		return log.isEmpty() ? read(body, ForCluster.class).map(this.operations::of) : this.operations.log(log)
+			.flatMap((found) -> read(body, ForLog.class).map((request) -> this.operations.of(found, request)));
+	}
+
+	private static <T> Optional<T> read(byte[] body, Class<T> type) {
 		try {
-			request = JSON.readTree(body);
+			return Optional.ofNullable(JSON.readValue(body, type));
 		}
 		catch (JacksonException ex) {
-			logger.trace("A request to the endpoint is not JSON", ex);
-			return null;
+			logger.trace("A request that can't be read is left to the endpoint", ex);
+			return Optional.empty();
 		}
-		if (name.isEmpty()) {
-			return (request.size() == 1) ? forCluster(request) : null;
-		}
-		return this.node.logs()
-			.stream()
-			.filter((log) -> log.name().equals(name))
-			.findFirst()
-			.map((log) -> forLog(log, textOf(request, "operation"), textOf(request, "listener")))
-			.orElse(null);
-	}
-
-	private @Nullable Remedy forCluster(JsonNode request) {
-		if ("true".equals(textOf(request, "alone")) && reports(HealthCode.NO_QUORUM) && this.node.canContinueAlone()) {
-			return (operator) -> this.endpoint.change(operator, null, null, null, null, null, null, true);
-		}
-		if ("true".equals(textOf(request, "acceptEmptyStart"))
-				&& (reports(HealthCode.EMPTY_START) || reports(HealthCode.POSITION_TAKEN))) {
-			return this.endpoint::acceptEmptyStart;
-		}
-		String self = Long.toString(this.node.config().server().pid().value());
-		if (self.equals(textOf(request, "add")) && (reports(HealthCode.VOTE_LOST) || reports(HealthCode.NO_VOTE))) {
-			return (operator) -> this.endpoint.change(operator, null, null, null, null, self, null);
-		}
-		return null;
-	}
-
-	private @Nullable Remedy forLog(ReplicatedLog<?> log, @Nullable String operation, @Nullable String listener) {
-		if (operation == null) {
-			return null;
-		}
-		HealthCode code = codeOf(log);
-		boolean advised = switch (operation) {
-			// The logs share the memory.
-			case "snapshot" -> reports(HealthCode.STORAGE_FULL);
-			case "renew" -> code == HealthCode.STATE_DIVERGED;
-			case "reset-time" -> code == HealthCode.CLOCK_OFF || code == HealthCode.STATE_FAILED;
-			case "forget" -> code == HealthCode.EFFECT_BEHIND;
-			case "resume" -> log.subscriptions()
-				.stream()
-				.anyMatch(
-						(one) -> one.name().equals(listener) && one.condition() == SubscriptionStatus.Condition.FAILED);
-			default -> false;
-		};
-		return advised ? (operator) -> this.endpoint.operate(operator, log.name(), operation, null, null, listener)
-				: null;
-	}
-
-	private static @Nullable String textOf(JsonNode request, String name) {
-		JsonNode value = request.path(name);
-		return (value.isValueNode() && !value.isNull()) ? value.asString() : null;
-	}
-
-	private boolean reports(HealthCode code) {
-		return this.node.logs().stream().anyMatch((log) -> codeOf(log) == code);
-	}
-
-	private @Nullable HealthCode codeOf(ReplicatedLog<?> log) {
-		HealthReason reason = this.health.reason(log);
-		return (reason != null) ? reason.code() : null;
 	}
 
 	/**
@@ -225,26 +160,6 @@ final class Remedies {
 
 		static Answer of(WebEndpointResponse<?> response) {
 			return new Answer(response.getStatus(), JSON.writeValueAsString(response.getBody()));
-		}
-
-	}
-
-	private interface Remedy {
-
-		@Nullable WebEndpointResponse<?> run(SecurityContext operator);
-
-	}
-
-	private record Operator(String name) implements SecurityContext {
-
-		@Override
-		public Principal getPrincipal() {
-			return this::name;
-		}
-
-		@Override
-		public boolean isUserInRole(String role) {
-			return false;
 		}
 
 	}

@@ -3,8 +3,9 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -25,19 +26,24 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletPath;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.web.server.adapter.ForwardedHeaderTransformer;
 
 /**
  * Offers the {@link Remedies} at the path of the endpoint, wherever health is served, and
- * whether the endpoint is exposed or not.
+ * whether the endpoint is exposed or not, unless its own setting forbids all access.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication
 @ConditionalOnBean({ ProgressWatch.class, WebEndpointProperties.class })
-@RegisterReflectionForBinding({ OperationAnswer.class, ConfigurationEnding.class })
+@Conditional(RemedyManagementConfiguration.NotForbidden.class)
+@RegisterReflectionForBinding({ ForCluster.class, ForLog.class, OperationAnswer.class, ConfigurationEnding.class })
 class RemedyManagementConfiguration {
 
 	private static final EndpointId ENDPOINT = EndpointId.of("omnipaxos");
@@ -45,12 +51,10 @@ class RemedyManagementConfiguration {
 	private static final int SHORTEST_SECRET = 32;
 
 	@Bean
-	Remedies omniPaxosRemedies(OmniPaxosNode node, OmniPaxosProperties properties, ProgressWatch watch,
-			ObjectProvider<EmptyStartGuard> guard, Environment environment, PathMappedEndpoints exposed,
-			EndpointAccessResolver access) {
-		return new Remedies(node, watch.health(),
-				new OmniPaxosEndpoint(node, properties.tickInterval(), Stream::empty, watch.health(),
-						guard.getIfAvailable(), Backups.asConfigured(node, environment)),
+	Remedies omniPaxosRemedies(OmniPaxosNode node, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
+			Environment environment, PathMappedEndpoints exposed, EndpointAccessResolver access) {
+		return new Remedies(watch.health(),
+				new Operations(node, Stream::empty, guard.getIfAvailable(), Backups.asConfigured(node, environment)),
 				secretsOf(environment), exposed.getPath(ENDPOINT) != null
 						&& access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED);
 	}
@@ -65,6 +69,15 @@ class RemedyManagementConfiguration {
 
 	private static String pathOf(WebEndpointProperties web) {
 		return web.getBasePath() + "/" + web.getPathMapping().getOrDefault(ENDPOINT.toString(), ENDPOINT.toString());
+	}
+
+	static class NotForbidden implements Condition {
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return Backups.ownAccess(context.getEnvironment()) != Access.NONE;
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

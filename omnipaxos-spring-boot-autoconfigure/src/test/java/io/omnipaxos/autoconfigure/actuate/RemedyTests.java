@@ -77,6 +77,9 @@ class RemedyTests {
 		loseMajority();
 
 		assertThat(post("{\"drain\": 1}", Remedies.SECRET, SECRET).statusCode()).isIn(401, 403, 404);
+		for (String other : List.of("{\"alone\": true, \"drain\": 1}", "{\"alone\": {}}", "null", "[true]", "{")) {
+			assertThat(post(other, Remedies.SECRET, SECRET).statusCode()).as(other).isIn(401, 403, 404);
+		}
 		assertThat(post(ALONE, Remedies.SECRET, SECRET + "0").statusCode()).isEqualTo(403);
 		// As a request that a client makes the application send, this comes from its own
 		// process.
@@ -104,6 +107,15 @@ class RemedyTests {
 		assertContinues();
 	}
 
+	@Test
+	void withoutAnyAccessToTheEndpointThereIsNoFilter() throws Exception {
+		start("management.endpoint.omnipaxos.access=none");
+		loseMajority();
+
+		assertThat(this.context.containsBean("omniPaxosRemedyFilter")).isFalse();
+		assertThat(post(ALONE, Remedies.SECRET, SECRET).statusCode()).isIn(401, 403, 404);
+	}
+
 	/** As after another node has continued alone, which must not be restarted. */
 	@Test
 	void aNodeWithoutAVoteAddsItself() throws Exception {
@@ -113,6 +125,7 @@ class RemedyTests {
 			.untilAsserted(
 					() -> assertThat(ReportedHealth.of(this.context).getDetails().toString()).contains("no-vote"));
 
+		assertThat(post("{\"add\": 1, \"remove\": 2}", Remedies.SECRET, SECRET).statusCode()).isIn(401, 403, 404);
 		assertThat(post("{\"add\": \"1\"}", Remedies.SECRET, SECRET).statusCode()).isEqualTo(200);
 
 		assertThat(log().status().configuration().nodes()).contains(new NodeId(1));
