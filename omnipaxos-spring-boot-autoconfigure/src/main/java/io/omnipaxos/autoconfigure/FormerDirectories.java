@@ -58,7 +58,7 @@ final class FormerDirectories {
 	}
 
 	/** Returns the directories with logs, without that of the selected type. */
-	List<FormerStorage> find() {
+	List<FormerStorage> find(Surroundings surroundings) {
 		List<FormerStorage> found = new ArrayList<>();
 		for (Storage.Type type : List.of(Storage.Type.FILE, Storage.Type.ROCKSDB)) {
 			path(type).filter((path) -> type != this.selected && mayHaveLogs(path, type))
@@ -66,7 +66,7 @@ final class FormerDirectories {
 						"set 'omnipaxos.storage.type' to '%s'".formatted(name(type)))));
 		}
 		// A test has nothing to do with the developer's logs.
-		if (Surroundings.of(this.environment) != Surroundings.TEST) {
+		if (surroundings != Surroundings.TEST) {
 			Path own = new MachineDirectory(this.application.directory()).log();
 			Path inUse = Optional.ofNullable(this.selected)
 				.flatMap(this::path)

@@ -3,22 +3,22 @@ package io.omnipaxos.autoconfigure;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.core.env.Environment;
-
 import io.omnipaxos.autoconfigure.FormerStorage.Kind;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeIdentity;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.Environment;
 
 /**
  * Keeps a node from silently starting empty next to existing logs, as after an additional
@@ -114,7 +114,8 @@ final class FormerStorages {
 		if (mayBeOwn(Kind.NODE_TABLES) || mayBeOwn(Kind.SHARED_TABLES)) {
 			found.addAll(new FormerDatabases(this.beans, this.environment, name.cluster()).find());
 		}
-		found.addAll(new FormerDirectories(this.environment, this.properties.storage().type(), name).find());
+		found.addAll(new FormerDirectories(this.environment, this.properties.storage().type(), name)
+			.find(this.beans.getBean(Surroundings.class)));
 		found.removeIf((former) -> mode() == ClusterMode.DIRECTORY && former.kind() == Kind.SHARED_DIRECTORY);
 		return found;
 	}

@@ -45,9 +45,9 @@ final class NodeConfigFactory {
 		this.servers = servers;
 	}
 
-	OmniPaxosConfig create() {
+	OmniPaxosConfig create(Surroundings surroundings) {
 		Path file = this.properties.configFile();
-		OmniPaxosConfig config = (file != null) ? fromFile(file) : fromProperties(this.properties.server().pid());
+		OmniPaxosConfig config = (file != null) ? fromFile(file) : fromProperties(surroundings);
 		if (this.properties.cluster().discovery() != null) {
 			logger.warn("'{}' is ignored, because this node has a number in '{}'. Remove one of them",
 					ClusterMode.DISCOVERY, (file != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid");
@@ -80,14 +80,16 @@ final class NodeConfigFactory {
 		}
 	}
 
-	private OmniPaxosConfig fromProperties(@Nullable Long pid) {
-		if (pid == null && ClusterMode.of(this.environment) == ClusterMode.DATABASE) {
+	private OmniPaxosConfig fromProperties(Surroundings surroundings) {
+		Long pid = this.properties.server().pid();
+		ClusterMode asked = ClusterMode.askedFor(this.environment, surroundings);
+		if (pid == null && asked == ClusterMode.DATABASE) {
 			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,
 					this.properties.cluster().discovery(),
 					"needs a single data source, or one with @Primary or @OmniPaxosDataSource. Add"
 							+ " spring-boot-starter-jdbc and the driver of the database, and set 'spring.datasource.url'");
 		}
-		if (pid == null && ClusterMode.of(this.environment) == ClusterMode.NETWORK) {
+		if (pid == null && asked == ClusterMode.NETWORK) {
 			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,
 					this.properties.cluster().discovery(),
 					"needs the servlet container of the application, such as that of spring-boot-starter-webmvc. Only"
@@ -98,7 +100,7 @@ final class NodeConfigFactory {
 					"must be set to the pid of this server");
 		}
 		OmniPaxosProperties.Cluster cluster = this.properties.cluster();
-		if (cluster.nodes().size() == 1 && Surroundings.of(this.environment) == Surroundings.CONTAINER) {
+		if (cluster.nodes().size() == 1 && surroundings == Surroundings.CONTAINER) {
 			logger
 				.warn("This node is a separate cluster, as 'omnipaxos.cluster.nodes' lists only {}. If there are several"
 						+ " replicas, write 'omnipaxos.cluster.discovery=dns:NAME' instead of the numbers, with the name of"

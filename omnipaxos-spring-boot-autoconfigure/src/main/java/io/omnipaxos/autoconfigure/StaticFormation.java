@@ -54,7 +54,8 @@ final class StaticFormation implements ClusterFormation {
 
 	@Override
 	public OmniPaxosConfig config(Function<NodeId, ServerConfig> servers) {
-		return new NodeConfigFactory(this.properties, this.environment, servers).create();
+		return new NodeConfigFactory(this.properties, this.environment, servers)
+			.create(this.beans.getBean(Surroundings.class));
 	}
 
 	@Override
@@ -79,7 +80,7 @@ final class StaticFormation implements ClusterFormation {
 	@Override
 	public void start(OmniPaxosNode node) {
 		// No instance greets a test.
-		if (Surroundings.of(this.environment) != Surroundings.TEST) {
+		if (this.beans.getBean(Surroundings.class) != Surroundings.TEST) {
 			this.beans.getBeanProvider(OtherClusterCheck.class)
 				.ifAvailable((check) -> ClusterFormation.awaitStart(check.passed(node)));
 		}

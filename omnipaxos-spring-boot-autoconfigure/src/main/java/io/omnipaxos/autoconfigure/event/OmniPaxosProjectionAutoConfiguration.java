@@ -23,7 +23,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that follows states and logs for the
@@ -53,9 +52,9 @@ public final class OmniPaxosProjectionAutoConfiguration {
 	@Bean
 	@ConditionalOnBean({ ClusterFormation.class, StorageFactory.class })
 	EmptyStartGuard omniPaxosEmptyStartGuard(OmniPaxosProjectionProperties properties, OmniPaxosNode node,
-			ProgressWatch watch, ClusterFormation formation, StorageFactory storage, Environment environment) {
+			ProgressWatch watch, ClusterFormation formation, StorageFactory storage, Surroundings surroundings) {
 		return new EmptyStartGuard(node, watch.health(),
-				Origins.of(formation, storage, Surroundings.of(environment), properties.acceptEmptyStart()));
+				Origins.of(formation, storage, surroundings, properties.acceptEmptyStart()));
 	}
 
 }

@@ -3,15 +3,16 @@ package io.omnipaxos.autoconfigure.internal;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.core.env.Environment;
-
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.http.Discovery;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
+
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
 
 /**
  * How a node gets its node ID, its voters and its storage. The choice is made here and
@@ -44,8 +45,8 @@ public enum ClusterMode {
 	 * @param beans its bean definitions, before any mode has added its own
 	 * @throws InvalidConfigurationPropertyValueException if they don't fit the mode
 	 */
-	public static ClusterMode of(Environment environment, ListableBeanFactory beans) {
-		ClusterMode mode = of(environment);
+	static ClusterMode of(Environment environment, ConfigurableListableBeanFactory beans) {
+		ClusterMode mode = askedFor(environment, Surroundings.of(environment, beans));
 		// With such a bean, the setting may have any value.
 		if (mode == DATABASE && hasBean(beans, Discovery.class)) {
 			return NETWORK;
@@ -67,12 +68,11 @@ public enum ClusterMode {
 	}
 
 	/** Returns the mode that the settings ask for. */
-	public static ClusterMode of(Environment environment) {
+	public static ClusterMode askedFor(Environment environment, Surroundings surroundings) {
 		if (environment.containsProperty("omnipaxos.server.pid")
 				|| environment.containsProperty("omnipaxos.config-file")) {
 			return STATIC;
 		}
-		Surroundings surroundings = Surroundings.of(environment);
 		if (surroundings == Surroundings.TEST
 				|| (surroundings == Surroundings.NEAR_TEST && !environment.containsProperty(DISCOVERY))) {
 			return TEST;

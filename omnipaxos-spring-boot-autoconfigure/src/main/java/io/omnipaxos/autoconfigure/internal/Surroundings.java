@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.internal;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.support.DefaultLifecycleProcessor;
@@ -42,8 +43,20 @@ public enum Surroundings {
 			"CLOUD_RUN_WORKER_POOL", "GAE_INSTANCE", "CONTAINER_APP_REPLICA_NAME", "ECS_CONTAINER_METADATA_URI_V4",
 			"FLY_ALLOC_ID", "RAILWAY_REPLICA_ID", "RENDER_INSTANCE_ID");
 
-	/** Returns where this application runs. */
-	public static Surroundings of(Environment environment) {
+	/**
+	 * Returns where this application runs. That depends on the thread and the moment, so
+	 * the first answer becomes a bean.
+	 */
+	public static Surroundings of(Environment environment, SingletonBeanRegistry beans) {
+		if (beans.getSingleton(Surroundings.class.getName()) instanceof Surroundings known) {
+			return known;
+		}
+		Surroundings found = detect(environment);
+		beans.registerSingleton(Surroundings.class.getName(), found);
+		return found;
+	}
+
+	static Surroundings detect(Environment environment) {
 		StackTraceElement[] stack = Thread.currentThread().getStackTrace();
 		if (runsTest(stack) || isTrainingRun()) {
 			return TEST;

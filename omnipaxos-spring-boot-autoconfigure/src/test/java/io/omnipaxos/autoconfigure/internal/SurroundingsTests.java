@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.mock.env.MockEnvironment;
@@ -51,6 +53,17 @@ class SurroundingsTests {
 		assertThat(ContainerProcess.onlyLaunch(List.of(ancestors.split(" < ")))).isEqualTo(main);
 	}
 
+	@Test
+	void laterThreadsGetTheFirstAnswer() {
+		MockEnvironment environment = new MockEnvironment().withProperty("DYNO", "1");
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+
+		assertThat(Surroundings.of(environment, beans)).isEqualTo(Surroundings.TEST);
+		assertThat(CompletableFuture
+			.supplyAsync(() -> Surroundings.of(environment, beans), (task) -> new Thread(task).start())
+			.join()).isEqualTo(Surroundings.TEST);
+	}
+
 	/** In a JVM in which no test runs. */
 	@Tag("full")
 	@ParameterizedTest
@@ -70,7 +83,7 @@ class SurroundingsTests {
 	}
 
 	private static Surroundings outsideOfTheTest(MockEnvironment environment) {
-		return CompletableFuture.supplyAsync(() -> Surroundings.of(environment), (task) -> new Thread(task).start())
+		return CompletableFuture.supplyAsync(() -> Surroundings.detect(environment), (task) -> new Thread(task).start())
 			.join();
 	}
 
@@ -91,7 +104,7 @@ class SurroundingsTests {
 		private static void print(String[] arguments) {
 			MockEnvironment environment = new MockEnvironment();
 			environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(arguments));
-			System.out.println(ClusterMode.of(environment));
+			System.out.println(ClusterMode.of(environment, new DefaultListableBeanFactory()));
 		}
 
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,8 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 			logger.warn("'{}' is ignored, because there is no such property. The nearest one is '{}'", unknown.key(),
 					unknown.nearest());
 		}
-		ClusterMode asked = ClusterMode.of(this.environment);
+		// After a build ahead of time, no condition has registered the surroundings.
+		ClusterMode asked = ClusterMode.askedFor(this.environment, Surroundings.of(this.environment, beans));
 		List<ClusterMode> configured = configuredModes(beans);
 		if (AotDetector.useGeneratedArtifacts() && asked != ClusterMode.TEST) {
 			checkBuiltMode(asked, configured, beans);
