@@ -679,6 +679,21 @@
 							<quiet>true</quiet>
 							<failOnWarnings>true</failOnWarnings>
 							<notimestamp>true</notimestamp>
+							<!-- A package belongs to the group with the longest pattern that matches it. -->
+							<groups>
+								<group>
+									<title>For applications</title>
+									<packages>io.omnipaxos*</packages>
+								</group>
+								<group>
+									<title>For custom transports and storages</title>
+									<packages>io.omnipaxos.core.message:io.omnipaxos.core.storage:io.omnipaxos.node.wire:io.omnipaxos.test.storage</packages>
+								</group>
+								<group>
+									<title>Only for the modules of this library</title>
+									<packages>io.omnipaxos.storage.format:io.omnipaxos.objects*</packages>
+								</group>
+							</groups>
 						</configuration>
 						<executions>
 							<execution>

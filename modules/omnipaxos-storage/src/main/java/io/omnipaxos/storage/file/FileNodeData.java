@@ -12,7 +12,7 @@ import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
-/** The data of a node in a directory of files. */
+/** The data of a node in a directory of files. Only for the modules of this library. */
 public final class FileNodeData implements NodeData {
 
 	private final FileStorageFactory factory;

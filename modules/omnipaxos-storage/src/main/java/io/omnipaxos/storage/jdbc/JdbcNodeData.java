@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data of a node in a database. */
+/** The data of a node in a database. Only for the modules of this library. */
 public final class JdbcNodeData implements NodeData {
 
 	/** The tables of a node. */

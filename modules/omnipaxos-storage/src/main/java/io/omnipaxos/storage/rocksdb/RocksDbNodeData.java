@@ -17,7 +17,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** The data of a node in a RocksDB directory. */
+/** The data of a node in a RocksDB directory. Only for the modules of this library. */
 public final class RocksDbNodeData implements NodeData {
 
 	private final RocksDbStorageFactory factory;
