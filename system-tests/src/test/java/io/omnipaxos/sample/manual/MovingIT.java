@@ -18,10 +18,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.FileSystemUtils;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,6 +39,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class MovingIT {
 
 	private static final String MOVING = "docs/advanced/moving.md";
+
+	private static final String LOST = "docs/advanced/lost-majority.md";
 
 	private static final String BACKUP = "docs/operate/backup.md";
 
@@ -111,9 +116,34 @@ class MovingIT {
 		continues(first, "tea", "milk");
 		killAll();
 
-		assertThat(type(MOVING, "show")).contains("Cluster shop", "Log orders");
-		type(MOVING, "--alone");
+		mount(3);
+		assertThat(type(MOVING, "/mnt/")).contains("Log orders", "Nothing is lost");
 		continues(inDatabase().up(), "tea milk", "rice");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, shop-1, Nothing is lost", "1, --alone, may be lost" })
+	void theRemainingDisksAreRecovered(int remaining, String command, String outcome) throws IOException {
+		List<Shop> before = List.of(onDisk(0), onDisk(1), onDisk(2));
+		before.forEach((shop) -> shop.up().votesAmong(3));
+		firstOrder(before.get(0));
+		killAll();
+
+		mount(remaining);
+		assertThat(type(LOST, command)).contains(outcome);
+
+		Shop first = onDisk(0).up();
+		List<Shop> others = List.of(onDisk(1), onDisk(2));
+		others.forEach((shop) -> shop.up().votesAmong(3));
+		first.kill();
+		continues(others.get(0), "tea", "milk");
+	}
+
+	/** Puts some of three disks where the manual has them, and empties all. */
+	private void mount(int disks) throws IOException {
+		for (int i = 0; i < 3; i++) {
+			Files.move(disk(i), this.directory.resolve(((i < disks) ? "mounted-" : "lost-") + i));
+		}
 	}
 
 	@Test
@@ -260,6 +290,7 @@ class MovingIT {
 				Map.of("FROM_USER", "postgres", "TO_USER", "postgres", "http_proxy", ""))) {
 			return terminal.type(command.replace("jdbc:postgresql://db/shop", this.url)
 				.replaceAll("shop-(\\$\\(date [^)]*\\)|[0-9-]+)\\.backup", "shop.backup")
+				.replace("/mnt/shop-", this.directory.resolve("mounted-").toString())
 				.replace("/var/lib/shop", disk(0).toString())
 				.replace("kv-1:8080", address(0)));
 		}

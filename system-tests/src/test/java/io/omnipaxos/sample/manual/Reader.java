@@ -22,7 +22,8 @@ enum Reader {
 	RESCUER("docs/(advanced/lost-majority|operate/actuator|state/projections)\\.md", "curl .*http://127.0.0.1:8080/"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
-	MOVER("docs/(operate/(backup|restore|storage-tool)|advanced/moving)\\.md", "java |curl ");
+	MOVER("docs/(operate/(backup|restore|storage-tool)|advanced/(moving|lost-majority))\\.md",
+			"java |curl (?!.*\"alone\")");
 
 	private final Pattern pages;
 

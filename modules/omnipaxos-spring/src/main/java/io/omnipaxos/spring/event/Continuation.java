@@ -125,7 +125,7 @@ record Continuation(Source source, String identity, long length, long restored) 
 							+ " started empty or lost entries since the backup");
 		}
 		return ("keep its rows, and skip all events until now: %s. To skip fewer, use the length that the log had right"
-				+ " after it lost entries: the tool's 'alone' shows it, or the index that the node logged when it"
+				+ " after it lost entries: the storage tool has shown it, or the index that the node logged when it"
 				+ " continued alone. Writes that were waiting then may be processed twice, or not at all. The length"
 				+ " is 0 if the log started empty")
 			.formatted(statement.apply(this.length));

@@ -63,6 +63,21 @@ record Arguments(List<String> words, Map<String, String> options) {
 		return this.words.size() == arguments + 1 && this.words.get(0).equals(command);
 	}
 
+	/** Returns whether this is a command with one or more sources, and a target. */
+	boolean isWithSources(String command) {
+		return this.words.size() > 2 && this.words.get(0).equals(command);
+	}
+
+	/** Returns all arguments but the last. */
+	List<String> sources() {
+		return this.words.subList(1, this.words.size() - 1);
+	}
+
+	/** Returns the last argument. */
+	String target() {
+		return this.words.get(this.words.size() - 1);
+	}
+
 	/** Returns an argument, counted from 1. */
 	String get(int number) {
 		return this.words.get(number);

@@ -23,7 +23,6 @@ import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
-import io.omnipaxos.storage.tool.MoveMark.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,19 +51,11 @@ final class FirstNode implements LogSink, AutoCloseable {
 	 * @throws StorageException if it is not empty
 	 */
 	FirstNode(Place place, NodeIdentity identity, int configurationId) {
-		NodeIdentity incomplete = MoveMark.begin(identity).at(Stage.ARRIVING).on(identity);
-		this.data = place.open(incomplete);
+		this.data = place.claim(identity);
 		this.identity = identity;
 		boolean inMemory = identity.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
 		this.members = new Membership(ClusterConfig.of(configurationId + 1, identity.node().value()),
 				inMemory ? Map.of() : Map.of(identity.node(), identity.storageId()), Map.of(), true);
-		NodeIdentity found = this.data.identity();
-		if (!found.equals(incomplete)) {
-			this.data.close();
-			throw new StorageException(("%s is not empty: it was written by cluster %s, node %s. Use an empty place."
-					+ " If these data are no longer needed, %s")
-				.formatted(place, found.cluster(), found.node(), place.cleaning()), null);
-		}
 	}
 
 	@Override

@@ -22,6 +22,12 @@ final class Inventory implements LogSink {
 
 	private long next;
 
+	static Inventory of(List<MergedLog> logs) {
+		Inventory inventory = new Inventory();
+		logs.forEach((log) -> log.writeTo(inventory));
+		return inventory;
+	}
+
 	@Override
 	public void begin(LogStart log) {
 		this.logs.add(log);

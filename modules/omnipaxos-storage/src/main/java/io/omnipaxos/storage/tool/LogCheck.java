@@ -1,16 +1,18 @@
 package io.omnipaxos.storage.tool;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.core.storage.StoredState;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a whole log to find damage. */
+/** Reads logs, and reports damage. */
 final class LogCheck {
 
 	private static final int PIECE = 4 << 20;
@@ -28,16 +30,31 @@ final class LogCheck {
 		long bytes = 0;
 		long next = state.compactedIndex();
 		while (next < state.acceptedIndex()) {
-			List<Entry> entries = storage.entries(next, state.acceptedIndex(), PIECE);
-			if (entries.isEmpty()) {
-				throw new StorageException("Entry %s is missing".formatted(next), null);
-			}
+			List<Entry> entries = piece(storage, next, state.acceptedIndex());
 			next += entries.size();
 			for (Entry entry : entries) {
 				bytes += entry.contentSize();
 			}
 		}
 		return bytes + readSnapshot(storage, state.snapshot());
+	}
+
+	/** Returns the first entries of a range that the log has to have. */
+	static List<Entry> piece(LogSource log, long from, long to) {
+		List<Entry> entries = log.entries(from, to, PIECE);
+		if (entries.isEmpty()) {
+			throw new StorageException("Entry %s is missing".formatted(from), null);
+		}
+		return entries;
+	}
+
+	/** Returns a new list of all entries in a range that the log has to have. */
+	static List<Entry> entries(LogSource log, long from, long to) {
+		List<Entry> all = new ArrayList<>();
+		while (from + all.size() < to) {
+			all.addAll(piece(log, from + all.size(), to));
+		}
+		return all;
 	}
 
 	private static long readSnapshot(Storage storage, @Nullable StoredSnapshot snapshot) {

@@ -10,6 +10,7 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
+import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageOp;
@@ -23,16 +24,16 @@ final class LogCopy {
 
 	private static final int PIECE = 4 << 20;
 
-	private final Storage from;
+	private final LogSource from;
 
 	private final Storage to;
 
 	private final StoredState state;
 
-	LogCopy(Storage from, Storage to) {
+	LogCopy(LogSource from, StoredState state, Storage to) {
 		this.from = from;
 		this.to = to;
-		this.state = from.load();
+		this.state = state;
 	}
 
 	/** Copies everything that is missing. */
@@ -98,10 +99,7 @@ final class LogCopy {
 	private void copyEntries(long begin) {
 		long next = begin;
 		while (next < this.state.acceptedIndex()) {
-			List<Entry> entries = this.from.entries(next, this.state.acceptedIndex(), PIECE);
-			if (entries.isEmpty()) {
-				throw new StorageException("Entry %s is missing".formatted(next), null);
-			}
+			List<Entry> entries = LogCheck.piece(this.from, next, this.state.acceptedIndex());
 			this.to.write(List.of(new StorageOp.Append(next, entries)));
 			next += entries.size();
 		}

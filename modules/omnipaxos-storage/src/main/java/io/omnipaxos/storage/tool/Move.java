@@ -44,10 +44,7 @@ class Move {
 
 	/** Moves all data, or continues an interrupted move. */
 	void run() {
-		if (this.to.isWithin(this.from)) {
-			throw new StorageException("%s is inside %s, which is not needed after the move. Use another target"
-				.formatted(this.to, this.from), null);
-		}
+		this.to.checkOutside(this.from);
 		try (NodeData source = open(this.from, null); OpenLogs logs = OpenLogs.of(source)) {
 			NodeIdentity found = source.identity();
 			MoveMark mark = MoveMark.of(found).orElseGet(() -> begin(source, logs));
@@ -169,7 +166,7 @@ class Move {
 			this.out.printf("Log %s: copying %s entries ...%n", name,
 					log.load().acceptedIndex() - log.load().compactedIndex());
 			try (Storage copy = target.storage().open(name)) {
-				new LogCopy(log, copy).complete();
+				new LogCopy(log, log.load(), copy).complete();
 				LogCheck.read(copy);
 			}
 		});

@@ -1,5 +1,6 @@
 package io.omnipaxos.storage.tool;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -31,6 +32,11 @@ record MoveMark(String cluster, Stage stage, String id, @Nullable String chosen)
 
 	private static String draw() {
 		return UUID.randomUUID().toString().substring(0, 8);
+	}
+
+	/** Returns a number that only depends on a text. */
+	static String numberOf(String text) {
+		return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8);
 	}
 
 	/** Returns the mark of an identity, if it has one. */

@@ -3,27 +3,25 @@ package io.omnipaxos.storage.tool;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.UUID;
 
 import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.tool.MoveMark.Stage;
 
 /**
- * Moves the logs of a node to a shared database, where their history continues. As in a
- * {@link Move}, the original is marked first, and chooses one target before that is
- * activated. So the logs are never in use at both places, wherever a move is interrupted.
+ * Moves the logs of one or more nodes to a shared database, where their history
+ * continues. As in a {@link Move}, the original is marked first, and chooses one target
+ * before that is activated. So the logs are never in use at both places, wherever a move
+ * is interrupted.
  */
 final class MoveToDatabase {
 
 	private final PrintStream out;
 
-	private final NodeData source;
-
-	private final OpenLogs logs;
+	private final Survivors from;
 
 	private final SharedPlace to;
 
@@ -31,13 +29,12 @@ final class MoveToDatabase {
 
 	private final NodeIdentity original;
 
-	MoveToDatabase(PrintStream out, NodeData source, OpenLogs logs, SharedPlace to) {
+	MoveToDatabase(PrintStream out, Survivors from, SharedPlace to) {
 		this.out = out;
-		this.source = source;
-		this.logs = logs;
+		this.from = from;
 		this.to = to;
-		this.mark = MoveMark.of(source.identity()).orElseGet(() -> MoveMark.begin(source.identity()));
-		this.original = this.mark.removedFrom(source.identity());
+		this.mark = from.mark();
+		this.original = from.original();
 	}
 
 	/**
@@ -46,10 +43,7 @@ final class MoveToDatabase {
 	 * @param replace whether the logs that the cluster has in the database are deleted
 	 */
 	void run(boolean alone, boolean replace) {
-		String choice = uuid(this.to.toString()).toString().substring(0, 8);
-		if (this.mark.stage() == Stage.ARRIVING) {
-			throw new StorageException("The source is an incomplete copy. Move its original", null);
-		}
+		String choice = MoveMark.numberOf(this.to.toString());
 		if (this.mark.stage() == Stage.LEFT && !choice.equals(this.mark.chosen())) {
 			throw new StorageException(
 					(this.mark.chosen() == null) ? "These logs were already moved"
@@ -60,42 +54,33 @@ final class MoveToDatabase {
 		if (this.mark.stage() != Stage.LEFT || !hasArrived()) {
 			copy(left, alone, replace);
 		}
-		this.source.identify(left.done().on(this.original));
-		this.out.printf("Moved. %s. Node %s no longer starts from its storage%n", this.to.starting(),
-				this.original.node());
+		this.from.mark(left.done());
+		this.out.printf("Moved. %s. No node starts from %s any more%n", this.to.starting(), this.from.places());
 	}
 
 	private void copy(MoveMark left, boolean alone, boolean replace) {
-		Inventory inventory = new Inventory();
-		this.logs.writeTo(inventory);
+		List<MergedLog> logs = this.from.merge(this.out, alone || isOnlyVoter());
+		Inventory inventory = Inventory.of(logs);
 		inventory.lines().forEach(this.out::println);
-		checkVoters(alone);
 		SharedTarget target = new SharedTarget(this.to, inventory, replace, this::idOf);
-		this.source.identify(this.mark.on(this.original));
+		this.from.mark(this.mark);
 		try {
-			this.logs.writeTo(target);
+			logs.forEach((log) -> log.writeTo(target));
 		}
 		catch (RuntimeException ex) {
 			target.discardAfter(ex);
-			this.out.printf("Node %s can't start now. Fix the cause and repeat the command%s. The cause:%n",
-					this.original.node(),
-					(this.mark.stage() == Stage.LEAVING) ? ", or undo the move with 'cancel'" : "");
+			this.out.printf("No node can start now. Fix the cause and repeat the command%s. The cause:%n",
+					(this.mark.stage() == Stage.LEAVING) ? ", or undo the move with 'cancel' for each storage" : "");
 			throw ex;
 		}
-		this.source.identify(left.on(this.original));
+		this.from.mark(left);
 		target.activate();
 	}
 
-	/** One storage can't show whether the others have decided more. */
-	private void checkVoters(boolean alone) {
-		ClusterConfig voters = this.logs.configuration();
-		if (!alone && !voters.nodes().stream().allMatch(this.original.node()::equals)) {
-			throw new StorageException(("Node %s is in %s, whose other nodes may have more entries. Stop all nodes,"
-					+ " compare them with 'show', and move the storage with the highest ballot and, among those,"
-					+ " the most entries, with --alone. Skip one that has fewer entries than another has decided."
-					+ " Never start the others again. Nothing was changed")
-				.formatted(this.original.node(), voters), null);
-		}
+	/** A log that the application has dropped may still name voters that have left. */
+	private boolean isOnlyVoter() {
+		return this.from.places().size() == 1
+				&& this.from.first().logs().configuration().nodes().equals(List.of(this.original.node()));
 	}
 
 	private boolean hasArrived() {
@@ -105,12 +90,9 @@ final class MoveToDatabase {
 
 	/** The same in each attempt of a move, which so recognises its own rows. */
 	private long idOf(String log) {
-		UUID derived = uuid(String.join("/", this.original.storageId(), this.mark.id(), this.to.cluster(), log));
+		String text = String.join("/", this.original.storageId(), this.mark.id(), this.to.cluster(), log);
+		UUID derived = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
 		return (derived.getMostSignificantBits() >>> 2) | 1;
-	}
-
-	private static UUID uuid(String text) {
-		return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
 	}
 
 }

@@ -1,21 +1,13 @@
 package io.omnipaxos.storage.tool;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
-import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
-import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.core.model.ProposalId;
-import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
@@ -30,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * take part in it or change anything.
  */
 final class NewCluster {
-
-	private static final int PIECE = 4 << 20;
 
 	/** Name of the cluster until all logs are converted, so that no node can start. */
 	private static final String BEGINNING = "%s (beginning)";
@@ -58,10 +48,11 @@ final class NewCluster {
 			});
 			logs.storages().forEach(this::tellWhatMayBeMissing);
 			if (name == null) {
-				this.out
-					.printf("Nothing was changed. If the majority of cluster %s is lost permanently, stop all of its"
-							+ " remaining nodes, and run this command with the name of the new cluster: alone %s"
-							+ " NAME%n", former.cluster(), this.place);
+				this.out.printf(
+						"Nothing was changed. If the majority of cluster %s is lost permanently, stop all of its"
+								+ " remaining nodes, and run this command with the name of the new cluster: alone %s"
+								+ " NAME. Or use 'recover', which takes all remaining storages and keeps the name%n",
+						former.cluster(), this.place);
 				return;
 			}
 			if (name.isBlank() || name.equals(former.cluster())) {
@@ -73,8 +64,8 @@ final class NewCluster {
 			}
 			NodeIdentity beginning = new NodeIdentity(BEGINNING.formatted(name), former.node(), former.storageId());
 			data.identify(beginning);
-			Membership alone = alone(former, logs.storages().values());
-			logs.storages().values().forEach((log) -> goOn(log, alone));
+			OnlyVoter alone = alone(former, logs.storages().values());
+			logs.storages().values().forEach((log) -> alone.takeOver(log, null));
 			data.identify(new NodeIdentity(name, former.node(), former.storageId()));
 			this.out.printf("Node %s is now the only node of cluster %s. Start it with omnipaxos.cluster.name=%s, and"
 					+ " add other nodes, each with an empty storage%n", former.node(), name, name);
@@ -87,22 +78,19 @@ final class NewCluster {
 		StoredState state = log.load();
 		this.out.printf(
 				"Log %s has %s entries. Entries that the lost nodes decided after these are missing. This node does"
-						+ " not know whether the last %s were decided. They will be. Its ballot is %s. A"
-						+ " storage with a higher ballot is the better choice, unless it lacks some of the %s decided"
-						+ " entries. Only among equal ballots, choose the most entries%n",
-				name, state.acceptedIndex(), state.acceptedIndex() - state.decidedIndex(), state.acceptedRound(),
-				state.decidedIndex());
+						+ " not know whether the last %s were decided. They will be%n",
+				name, state.acceptedIndex(), state.acceptedIndex() - state.decidedIndex());
 	}
 
 	/** Returns a configuration after all those that any of the logs has reached. */
-	private static Membership alone(NodeIdentity self, Collection<Storage> logs) {
+	private static OnlyVoter alone(NodeIdentity self, Collection<Storage> logs) {
 		int last = 0;
 		Membership reached = null;
 		for (Storage log : logs) {
 			StoredState state = log.load();
 			ClusterConfig recorded = state.configuration();
 			last = Math.max(last, (recorded != null) ? recorded.configurationId() : 0);
-			for (Entry entry : undecided(log, state)) {
+			for (Entry entry : LogCheck.entries(log, state.decidedIndex(), state.acceptedIndex())) {
 				last = Math.max(last, (entry instanceof Entry.StopSign end) ? end.next().configurationId() : 0);
 			}
 			Membership latest = state.lineage().latest();
@@ -111,57 +99,8 @@ final class NewCluster {
 				reached = latest;
 			}
 		}
-		Membership begun = (last > 0) ? members(self, last) : null;
-		return (begun != null && begun.equals(reached)) ? begun : members(self, last + 1);
-	}
-
-	private static Membership members(NodeIdentity self, int configurationId) {
-		return new Membership(new ClusterConfig(configurationId, List.of(self.node()), null),
-				Map.of(self.node(), self.storageId()), Map.of(), true);
-	}
-
-	private static List<Entry> undecided(Storage log, StoredState state) {
-		List<Entry> all = new ArrayList<>();
-		long next = state.decidedIndex();
-		while (next < state.acceptedIndex()) {
-			List<Entry> piece = log.entries(next, state.acceptedIndex(), PIECE);
-			all.addAll(piece);
-			next += piece.size();
-		}
-		return all;
-	}
-
-	/**
-	 * Marks all accepted entries as decided, and changes the configuration to a single
-	 * node, in one write.
-	 */
-	private static void goOn(Storage log, Membership alone) {
-		StoredState state = log.load();
-		if (alone.equals(state.lineage().latest())) {
-			return;
-		}
-		ClusterConfig recorded = state.configuration();
-		ClusterConfig first = (recorded != null) ? recorded : alone.configuration();
-		SessionTable sessions = state.decidedSessions();
-		Lineage lineage = state.lineage();
-		long index = state.decidedIndex();
-		long session = state.session() + 1;
-		Entry end = new Entry.StopSign(new ProposalId(alone.configuration().nodes().get(0), session, 1), alone,
-				Payload.EMPTY);
-		List<Entry> rest = undecided(log, state);
-		rest.add(end);
-		if (index == 0) {
-			lineage = lineage.withLog(Lineage.identityOf(rest.get(0)));
-		}
-		for (Entry entry : rest) {
-			sessions = sessions.with(entry.id());
-			lineage = (entry instanceof Entry.StopSign next) ? lineage.with(next, index, first, state.promise())
-					: lineage;
-			index++;
-		}
-		log.write(List.of(new StorageOp.StartSession(session, alone.configuration()),
-				new StorageOp.Append(state.acceptedIndex(), List.of(end)),
-				new StorageOp.SetDecided(index, sessions, lineage)));
+		boolean begun = last > 0 && new OnlyVoter(self, last).membership().equals(reached);
+		return new OnlyVoter(self, begun ? last : last + 1);
 	}
 
 }

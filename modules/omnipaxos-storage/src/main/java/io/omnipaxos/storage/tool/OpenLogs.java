@@ -10,6 +10,7 @@ import io.omnipaxos.core.internal.copy.LogStart;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.Damage;
@@ -49,15 +50,17 @@ record OpenLogs(Map<String, Storage> storages) implements AutoCloseable {
 
 	/** Copies all accepted entries, because each of them may have been confirmed. */
 	void writeTo(LogSink sink) {
-		this.storages.forEach((name, log) -> {
-			StoredState state = log.load();
-			long known = state.lineage().log();
-			LogStart start = new LogStart(name, state.compactedIndex(), state.snapshot(),
-					(known != 0) ? known : Lineage.identityOf(state.compactedSessions()), state.compactedSessions());
-			if (!start.copy(log, state.acceptedIndex(), sink)) {
-				throw Damage.of("Entries of log %s, or parts of its snapshot, are missing".formatted(name));
-			}
-		});
+		this.storages.forEach((name, log) -> write(name, log, log.load(), sink));
+	}
+
+	/** Same as above, for one log. */
+	static void write(String name, LogSource log, StoredState state, LogSink sink) {
+		long known = state.lineage().log();
+		LogStart start = new LogStart(name, state.compactedIndex(), state.snapshot(),
+				(known != 0) ? known : Lineage.identityOf(state.compactedSessions()), state.compactedSessions());
+		if (!start.copy(log, state.acceptedIndex(), sink)) {
+			throw Damage.of("Entries of log %s, or parts of its snapshot, are missing".formatted(name));
+		}
 	}
 
 	@Override

@@ -106,6 +106,23 @@ record Place(String text, Login login) {
 	}
 
 	/**
+	 * Creates data that are marked as an incomplete copy.
+	 * @throws StorageException if this place is not empty
+	 */
+	NodeData claim(NodeIdentity owner) {
+		NodeIdentity incomplete = MoveMark.begin(owner).at(MoveMark.Stage.ARRIVING).on(owner);
+		NodeData data = open(incomplete);
+		NodeIdentity found = data.identity();
+		if (!found.equals(incomplete)) {
+			data.close();
+			throw new StorageException(("%s is not empty: it was written by cluster %s, node %s. Use an empty place."
+					+ " If these data are no longer needed, %s")
+				.formatted(this, found.cluster(), found.node(), cleaning()), null);
+		}
+		return data;
+	}
+
+	/**
 	 * Returns the connections of a database.
 	 * @param create whether H2 may create it
 	 */
@@ -175,12 +192,15 @@ record Place(String text, Login login) {
 	}
 
 	/**
-	 * Returns whether this place would be deleted together with the directory of another
-	 * one.
+	 * Refuses a target that would be deleted together with the directory of its source.
 	 */
-	boolean isWithin(Place other) {
+	void checkOutside(Place source) {
 		Path path = isDatabase() ? JdbcNodeData.fileOf(this.text) : directory();
-		return path != null && !other.isDatabase() && absolute(path).startsWith(absolute(other.directory()));
+		if (path != null && !source.isDatabase() && absolute(path).startsWith(absolute(source.directory()))) {
+			throw new StorageException(
+					"%s is inside %s, which is not needed after the move. Use another target".formatted(this, source),
+					null);
+		}
 	}
 
 	/**

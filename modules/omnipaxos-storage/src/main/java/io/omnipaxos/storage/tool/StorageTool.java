@@ -24,9 +24,9 @@ import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command line tool that shows, checks, backs up, restores and moves logs. Without
- * arguments, it lists its commands. A node has to be stopped while the tool uses its
- * storage. A Spring Boot application runs the tool instead of itself if its first
+ * Command line tool that shows, checks, backs up, restores, moves and recovers logs.
+ * Without arguments, it lists its commands. A node has to be stopped while the tool uses
+ * its storage. A Spring Boot application runs the tool instead of itself if its first
  * argument is {@code omnipaxos}.
  */
 public final class StorageTool {
@@ -38,6 +38,8 @@ public final class StorageTool {
 			check FILE         checks a backup, and shows its logs
 			restore FILE TO    restores a backup as a new history, to an empty place
 			move FROM TO       moves the logs to an empty place, in which their history continues
+			move FROM... TO    merges the storages of several nodes into a 'database:'
+			recover FROM... TO merges the remaining storages into an empty one, whose node is the only voter
 			staging TO         drops workflows, sessions, timers and pending effects from a copy of a 'database:'
 			cancel FROM        undoes an incomplete move, so that the application starts from here again
 			alone STORAGE [NAME]  if the majority is lost permanently: shows what may be missing, or creates the \
@@ -53,7 +55,7 @@ public final class StorageTool {
 			--confirm=HOST/DATABASE  names the database a second time, without which 'staging' changes nothing
 			--replace        deletes the logs that the cluster has in the 'database:' TO
 			--memory         restores for a cluster in memory: TO only serves its first node, and keeps no vote
-			--alone          moves to a 'database:' although other nodes of the cluster may have more entries""";
+			--alone          recovers or moves although the storages are no majority, so that writes may be lost""";
 
 	private final PrintStream out;
 
@@ -115,8 +117,11 @@ public final class StorageTool {
 		else if (typed.is("restore", 2)) {
 			restore(typed);
 		}
-		else if (typed.is("move", 2)) {
+		else if (typed.isWithSources("move")) {
 			move(typed);
+		}
+		else if (typed.isWithSources("recover")) {
+			merge(typed);
 		}
 		else if (typed.is("staging", 1)) {
 			staging(typed);
@@ -182,30 +187,43 @@ public final class StorageTool {
 	}
 
 	private void move(Arguments typed) {
+		if (typed.sources().size() > 1 && !SharedPlace.isNamedBy(typed.target())) {
+			throw new IllegalArgumentException("Several storages only move to a 'database:'. Move"
+					+ " each node to its own target, or merge them with 'recover'");
+		}
 		if (SharedPlace.isNamedBy(typed.get(1)) && SharedPlace.isNamedBy(typed.get(2))) {
 			throw new IllegalArgumentException("To move from one database to another, stop all instances, and copy"
 					+ " the tables omnipaxos_shared_* together with your own. Or move to a directory, and from there");
 		}
-		if (SharedPlace.isNamedBy(typed.get(1))) {
+		if (SharedPlace.isNamedBy(typed.target())) {
+			merge(typed);
+		}
+		else if (SharedPlace.isNamedBy(typed.get(1))) {
 			typed.allow(Arguments.CLUSTER, Arguments.NODE);
 			try (SharedPlace from = source(typed)) {
 				new MoveFromDatabase(this.out, from).run(place(typed.get(2), "TO"), typed.node());
 			}
 		}
-		else if (SharedPlace.isNamedBy(typed.get(2))) {
-			typed.allow(Arguments.CLUSTER, Arguments.REPLACE, Arguments.ALONE);
-			Place source = place(typed.get(1), "FROM");
-			try (NodeData from = source.open();
-					OpenLogs logs = OpenLogs.of(from);
-					SharedPlace to = target(typed, source.clusterOf(from.identity()))) {
-				new MoveToDatabase(this.out, from, logs, to).run(typed.has(Arguments.ALONE),
-						typed.has(Arguments.REPLACE));
-				Renaming.tell(this.out, source.clusterOf(from.identity()), to.cluster());
-			}
-		}
 		else {
 			typed.allow(Arguments.CLUSTER);
 			new Move(this.out, place(typed.get(1), "FROM"), place(typed.get(2), "TO"), typed.cluster()).run();
+		}
+	}
+
+	private void merge(Arguments typed) {
+		List<Place> sources = typed.sources().stream().map((text) -> place(text, "FROM")).toList();
+		if (SharedPlace.isNamedBy(typed.target())) {
+			typed.allow(Arguments.CLUSTER, Arguments.REPLACE, Arguments.ALONE);
+			try (Survivors from = new Survivors(sources); SharedPlace to = target(typed, from.cluster())) {
+				new MoveToDatabase(this.out, from, to).run(typed.has(Arguments.ALONE), typed.has(Arguments.REPLACE));
+				Renaming.tell(this.out, from.cluster(), to.cluster());
+			}
+		}
+		else {
+			typed.allow(Arguments.ALONE);
+			try (Survivors from = new Survivors(sources)) {
+				new Recovery(this.out, from, place(typed.target(), "TO")).run(typed.has(Arguments.ALONE));
+			}
 		}
 	}
 
@@ -246,7 +264,7 @@ public final class StorageTool {
 	}
 
 	private SharedPlace target(Arguments typed, String clusterOfSource) {
-		return SharedPlace.target(typed.get(2), Login.of("TO", this.environment), typed.cluster(), clusterOfSource);
+		return SharedPlace.target(typed.target(), Login.of("TO", this.environment), typed.cluster(), clusterOfSource);
 	}
 
 	private void show(SharedPlace place) {

@@ -65,8 +65,7 @@ class NewClusterTests {
 
 		this.tool.succeeds("alone", place);
 		assertThat(this.tool.output()).contains("Log texts has 3 entries", "whether the last 2 were decided",
-				"Its ballot is (c1, 4, p0, n1)",
-				"higher ballot is the better choice, unless it lacks some of the 1 decided", "Nothing was changed");
+				"Or use 'recover'", "Nothing was changed");
 		this.tool.refuses("needs another name than", "alone", place, "bank");
 		this.tool.succeeds("alone", place, "savings");
 		assertThat(this.tool.output())

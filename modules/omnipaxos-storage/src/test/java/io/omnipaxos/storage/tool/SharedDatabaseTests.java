@@ -129,6 +129,20 @@ class SharedDatabaseTests {
 	}
 
 	@Test
+	void mostVotersMoveTogetherWithWhatAnyOfThemHas() {
+		this.before.start(2, 3);
+		assertThat(this.before.node(1).changeMembers(MemberChange.adding(2, 3), PATIENCE)).succeedsWithin(PATIENCE);
+		this.before.stop();
+		this.before.start(1, 3).append(1, ORDERS, "c");
+		this.before.stop();
+
+		succeeds("move", this.before.place(2), this.before.place(1), database());
+
+		assertThat(ordersInTheDatabase()).isEqualTo("abc");
+		assertDoesNotStart(this.before);
+	}
+
+	@Test
 	void aMoveToADatabaseThatFailsIsCancelledOrRepeated() throws SQLException {
 		this.before.stop();
 		createTables();

@@ -28,12 +28,17 @@ public record Fork(ProposalId id) {
 
 	/** Returns the fork of a log that a node continues now. */
 	public static Fork of(NodeId self, ReplicaLog log, long millis) {
-		long earliest = Math.max(latest(in(log.sessions())) + 1, log.sessions().firstSessionOfOthers());
+		return of(self, log.sessions(), log.decided(), millis);
+	}
+
+	/** Same as above, for a log with these proposals and this decided index. */
+	public static Fork of(NodeId self, SessionTable sessions, long decided, long millis) {
+		long earliest = Math.max(latest(in(sessions)) + 1, sessions.firstSessionOfOthers());
 		long time = Math.max(millis, earliest);
 		// Without the index: forks of the same time need the same order in all logs.
 		long digest = Lineage.identityOf(new Entry.Command(new ProposalId(self, time, 1), Payload.EMPTY));
 		NodeId own = new NodeId(FIRST_NODE + (digest >>> (Long.SIZE - BITS)));
-		return new Fork(new ProposalId(own, time, log.decided() + 1));
+		return new Fork(new ProposalId(own, time, decided + 1));
 	}
 
 	/** Returns the forks in a table. Usually one comparison shows that there is none. */

@@ -50,7 +50,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 		}
 		if (!this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
 			return "The logs of this cluster are not in memory, so the other nodes may return with theirs. If these are"
-					+ " lost, stop this node, and run the command 'alone' of the storage tool";
+					+ " lost, stop all nodes, and run the command 'recover' of the storage tool";
 		}
 		List<NodeId> lasting = this.context.storages(this.context.voters())
 			.entrySet()
