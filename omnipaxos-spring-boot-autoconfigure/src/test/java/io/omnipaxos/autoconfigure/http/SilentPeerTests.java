@@ -51,7 +51,7 @@ class SilentPeerTests {
 	private static String streamWithOneFrame() {
 		String json = """
 				{"log":"any","messages":[{"from":2,"to":1,"configuration":1,\
-				"HeartbeatRequest":{"session":1,"round":1}}]}""";
+				"HeartbeatRequest":{"session":1,"round":1,"storage":""}}]}""";
 		String frame = "\0\0\0" + (char) json.length() + json;
 		List<String> lines = new ArrayList<>(List.of("POST /omnipaxos/stream HTTP/1.1", "Host: localhost",
 				"Content-Type: application/json", "Transfer-Encoding: chunked"));
