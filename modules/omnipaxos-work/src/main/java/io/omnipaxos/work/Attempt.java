@@ -124,7 +124,7 @@ final class Attempt {
 				? "The step '%s' needs a transaction, but the application has no transaction manager".formatted(name)
 				: null);
 		journal.pace(current);
-		Runnable release = options.transactional() ? setup.takeTransactionSlot() : () -> {
+		Runnable release = options.transactional() ? Objects.requireNonNull(setup.transactions).takeTurn() : () -> {
 		};
 		try {
 			journal.countStart(current, name);
@@ -178,7 +178,12 @@ final class Attempt {
 	private @Nullable String callTraced(Callable<@Nullable String> step) throws Exception {
 		Snapshot work = this.journal.work;
 		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(),
-				() -> this.options.transactional() ? callInTransaction(() -> callUnlessLate(step)) : step.call());
+				() -> this.options.transactional() ? callInTransaction(() -> callUnlessLate(step)) : callPlain(step));
+	}
+
+	private @Nullable String callPlain(Callable<@Nullable String> step) throws Exception {
+		WorkTransactions transactions = this.setup.transactions;
+		return (transactions != null) ? transactions.callPlain(step) : step.call();
 	}
 
 	private @Nullable String callInTransaction(Callable<@Nullable String> step) throws Exception {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -51,18 +50,8 @@ final class Setup {
 
 	volatile @Nullable WorkTransactions transactions;
 
-	/** Has a permit for each further transactional step that may run. */
-	volatile Semaphore transactionSlots = new Semaphore(0);
-
 	Setup(InstantSource clock) {
 		this.clock = clock;
-	}
-
-	/** Waits until a transactional step may begin, and returns what ends its turn. */
-	Runnable takeTransactionSlot() {
-		Semaphore slots = this.transactionSlots;
-		slots.acquireUninterruptibly();
-		return slots::release;
 	}
 
 	BeanMethod method(String name) {

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.EntryType;
@@ -150,7 +149,6 @@ public final class WorkRunner {
 
 	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */
 	public void transactions(WorkTransactions transactions) {
-		this.setup.transactionSlots = new Semaphore(transactions.maxSteps(), true);
 		this.setup.transactions = transactions;
 	}
 

@@ -55,12 +55,22 @@ public interface WorkTransactions {
 	}
 
 	/**
-	 * Returns how many steps of a node may be in {@link #once} at the same time, at least
-	 * one. Further ones wait in their order, and their timeouts begin after that. By
-	 * default, there is no limit.
+	 * Waits until a further step of this node may be in {@link #once}. The timeout of the
+	 * step begins after that. By default, there is no limit.
+	 * @return what ends the turn, which is called once, by any thread
 	 */
-	default int maxSteps() {
-		return Integer.MAX_VALUE;
+	default Runnable takeTurn() {
+		return () -> {
+		};
+	}
+
+	/**
+	 * Calls a step that is not transactional, on this thread. Its code may begin its own
+	 * transactions, which may have to take turns, too.
+	 * @return result of the step
+	 */
+	default @Nullable String callPlain(Callable<@Nullable String> step) throws Exception {
+		return step.call();
 	}
 
 }

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionException;
@@ -49,6 +50,9 @@ final class SpringTransactions implements WorkTransactions {
 	/** How long a commit waits for the cluster, which gets the start later otherwise. */
 	private static final Duration START_PATIENCE = Duration.ofSeconds(5);
 
+	/** As long as HikariCP lets a thread wait for a connection. */
+	private static final Duration TURN_PATIENCE = Duration.ofSeconds(30);
+
 	private final WorkRunner runner;
 
 	private final @Nullable WorkTables tables;
@@ -59,7 +63,9 @@ final class SpringTransactions implements WorkTransactions {
 
 	private final AtomicBoolean warnedOfTenants = new AtomicBoolean();
 
-	private final int maxSteps;
+	private final AtomicBoolean warnedOfWait = new AtomicBoolean();
+
+	private final StepTurns turns;
 
 	/**
 	 * Finds the transaction manager of an application.
@@ -75,9 +81,13 @@ final class SpringTransactions implements WorkTransactions {
 		this.tables = (manager != null && jdbc)
 				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default", local) : null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
-		this.maxSteps = (this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE;
+		this.turns = new StepTurns((this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE, TURN_PATIENCE);
 		if (this.tables != null) {
 			beans.getBeanProvider(TransactionAspectSupport.class).forEach(StepIsolation::observe);
+			// The plain steps of tenants use many pools.
+			if (manager instanceof ConfigurableTransactionManager observable && !PoolSize.isRouting(this.tables.dataSource())) {
+				this.turns.observe(observable);
+			}
 		}
 		if (this.tables != null && beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared)) {
 			require(this.tables);
@@ -106,8 +116,13 @@ final class SpringTransactions implements WorkTransactions {
 	}
 
 	@Override
-	public int maxSteps() {
-		return this.maxSteps;
+	public Runnable takeTurn() {
+		return this.turns.take();
+	}
+
+	@Override
+	public @Nullable String callPlain(Callable<@Nullable String> step) throws Exception {
+		return this.turns.callPlain(step);
 	}
 
 	void start() {
@@ -126,6 +141,11 @@ final class SpringTransactions implements WorkTransactions {
 	@Override
 	public void beforeWait() {
 		PersistenceContexts.releaseConnections();
+		if (isActive() && this.warnedOfWait.compareAndSet(false, true)) {
+			logger.warn("The transaction {} asks for the result of a workflow. If such transactions wait with all"
+					+ " connections of the pool, steps get none, and the instance hangs. Wait after the commit instead",
+					Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "of this thread"));
+		}
 	}
 
 	/** Listeners that are called after a transaction find no synchronization. */

@@ -94,7 +94,7 @@ class SpringTransactionsTests {
 		this.context.registerBean(WorkRunner.class, () -> this.runner);
 		this.context.registerBean(PlatformTransactionManager.class, () -> this.manager);
 		this.context.registerBean(Orders.class,
-				() -> new Orders(this.jdbc, new AtomicInteger(), new CompletableFuture<>()));
+				() -> new Orders(this.jdbc, this.transactions, new AtomicInteger(), new CompletableFuture<>()));
 		this.context.registerBean(DurableMethods.class, () -> new DurableMethods(this.context.getBeanFactory(),
 				this.context.getBeanProvider(WorkRunner.class)));
 		this.context.register(Transactions.class);
@@ -268,7 +268,8 @@ class SpringTransactionsTests {
 	void stepsLeaveAFifthOfThePool() {
 		List<String> ids = IntStream.range(0, 12).mapToObj((number) -> "import-" + number).toList();
 		Orders orders = this.context.getBean(Orders.class);
-		ids.forEach((id) -> get(this.work.start(id, Orders::importAll, id)));
+		ids.subList(0, 6).forEach((id) -> get(this.work.start(id, Orders::importAll, id)));
+		ids.subList(6, 12).forEach((id) -> get(this.work.start(id, Orders::importInPlainStep, id)));
 
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
@@ -423,7 +424,7 @@ class SpringTransactionsTests {
 
 	}
 
-	record Orders(JdbcTemplate jdbc, AtomicInteger attempts, CompletableFuture<Integer> ended) {
+	record Orders(JdbcTemplate jdbc, TransactionTemplate transactions, AtomicInteger attempts, CompletableFuture<Integer> ended) {
 
 		@Durable
 		void bookLate(String guest, Steps steps) {
@@ -442,6 +443,14 @@ class SpringTransactionsTests {
 				}
 				this.jdbc.update("INSERT INTO booking VALUES (?)", guest);
 			});
+		}
+
+		@Durable
+		Integer importInPlainStep(String file, Steps steps) {
+			return steps.run("import", Integer.class, (key) -> this.transactions.execute((status) -> {
+				this.attempts.incrementAndGet();
+				return this.ended.join();
+			}));
 		}
 
 		@Durable

@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** Finds out how many connections a data source hands out at most. */
 public final class PoolSize {
@@ -33,6 +34,12 @@ public final class PoolSize {
 			.filter((size) -> size > 0)
 			.findFirst()
 			.orElse(USUAL);
+	}
+
+	/** Returns whether a data source chooses among several others. */
+	public static boolean isRouting(DataSource dataSource) {
+		return dataSource instanceof AbstractRoutingDataSource || (dataSource instanceof DelegatingDataSource wrapper
+				&& wrapper.getTargetDataSource() != null && isRouting(wrapper.getTargetDataSource()));
 	}
 
 	private static DataSource unwrap(DataSource dataSource) {

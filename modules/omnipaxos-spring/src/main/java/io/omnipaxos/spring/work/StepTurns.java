@@ -1,0 +1,142 @@
+package io.omnipaxos.spring.work;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+
+/**
+ * Limits how many steps are in a transaction at the same time, so that they leave
+ * connections to requests. A transactional step has its turn throughout. A plain step
+ * takes one for each transaction that its code begins. Thread-safe.
+ */
+final class StepTurns implements TransactionExecutionListener {
+
+	@SuppressWarnings("ThreadLocalUsage")
+	private final ThreadLocal<@Nullable PlainStep> current = new ThreadLocal<>();
+
+	private final Semaphore free;
+
+	private final Duration patience;
+
+	private volatile long lastEnd = System.nanoTime();
+
+	/**
+	 * Creates turns.
+	 * @param patience if no turn ends for this long, plain steps continue without one.
+	 * They may hold a lock that the others wait for.
+	 */
+	StepTurns(int count, Duration patience) {
+		this.free = new Semaphore(count, true);
+		this.patience = patience;
+	}
+
+	/** Replaces the listeners of a manager, as other threads may be reading them. */
+	void observe(ConfigurableTransactionManager manager) {
+		List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+		listeners.add(0, this);
+		manager.setTransactionExecutionListeners(listeners);
+	}
+
+	/** Waits for the turn of a transactional step, and returns what ends it. */
+	Runnable take() {
+		this.free.acquireUninterruptibly();
+		return this::end;
+	}
+
+	private void end() {
+		this.lastEnd = System.nanoTime();
+		this.free.release();
+	}
+
+	@Nullable String callPlain(Callable<@Nullable String> code) throws Exception {
+		PlainStep step = new PlainStep();
+		this.current.set(step);
+		try {
+			return code.call();
+		}
+		finally {
+			this.current.remove();
+			step.leave();
+		}
+	}
+
+	@Override
+	public void beforeBegin(TransactionExecution transaction) {
+		PlainStep step = this.current.get();
+		if (step != null && step.outermost == null) {
+			step.hasTurn = awaitTurn();
+			step.outermost = transaction;
+		}
+	}
+
+	private boolean awaitTurn() {
+		try {
+			while (!this.free.tryAcquire(this.patience.toNanos(), TimeUnit.NANOSECONDS)) {
+				if (System.nanoTime() - this.lastEnd >= this.patience.toNanos()) {
+					return false;
+				}
+			}
+			return true;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			// An interrupted step may still clean up, as a pool would let it.
+			if (this.free.tryAcquire()) {
+				return true;
+			}
+			throw new CannotCreateTransactionException("The step was interrupted while it waited for a connection", ex);
+		}
+	}
+
+	@Override
+	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+		if (failure != null) {
+			ended(transaction);
+		}
+	}
+
+	@Override
+	public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+		ended(transaction);
+	}
+
+	@Override
+	public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+		ended(transaction);
+	}
+
+	private void ended(TransactionExecution transaction) {
+		PlainStep step = this.current.get();
+		if (step != null && transaction.equals(step.outermost)) {
+			step.leave();
+		}
+	}
+
+	private final class PlainStep {
+
+		/** Transactions inside this one take no turn, or they could wait for it. */
+		private @Nullable TransactionExecution outermost;
+
+		private boolean hasTurn;
+
+		void leave() {
+			if (this.hasTurn) {
+				end();
+			}
+			this.hasTurn = false;
+			this.outermost = null;
+		}
+
+	}
+
+}

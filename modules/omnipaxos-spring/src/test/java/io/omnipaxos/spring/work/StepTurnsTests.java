@@ -1,0 +1,77 @@
+package io.omnipaxos.spring.work;
+
+import java.time.Duration;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** There is one turn, so a test that loses it runs into the timeout. */
+@Timeout(value = 120, threadMode = ThreadMode.SEPARATE_THREAD)
+class StepTurnsTests {
+
+	private final DriverManagerDataSource database = new DriverManagerDataSource("jdbc:h2:mem:");
+
+	private final JdbcTransactionManager manager = new JdbcTransactionManager(this.database);
+
+	private final TransactionTemplate transactions = new TransactionTemplate(this.manager,
+			new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+
+	@Test
+	void aPlainStepOnlyHasItsTurnDuringItsOutermostTransactions() throws Exception {
+		StepTurns turns = oneTurn(Duration.ofDays(1));
+
+		turns.callPlain(() -> {
+			this.transactions.executeWithoutResult((outer) -> commit());
+			turns.take().run();
+			this.transactions.executeWithoutResult(TransactionStatus::setRollbackOnly);
+			turns.take().run();
+			this.database.setUrl("jdbc:none");
+			assertThatExceptionOfType(CannotCreateTransactionException.class).isThrownBy(this::commit);
+			turns.take().run();
+			return null;
+		});
+	}
+
+	@Test
+	void aPlainStepContinuesIfNoTurnEnds() throws Exception {
+		StepTurns turns = oneTurn(Duration.ofMillis(10));
+		turns.take();
+
+		assertThat(turns.callPlain(this::commit)).isEqualTo("committed");
+	}
+
+	@Test
+	void anInterruptEndsTheWaitOfAStepAndRequestsNeverWait() {
+		StepTurns turns = oneTurn(Duration.ofDays(1));
+		turns.take();
+		Thread.currentThread().interrupt();
+
+		assertThatExceptionOfType(CannotCreateTransactionException.class)
+			.isThrownBy(() -> turns.callPlain(this::commit));
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(commit()).isEqualTo("committed");
+	}
+
+	private StepTurns oneTurn(Duration patience) {
+		StepTurns turns = new StepTurns(1, patience);
+		turns.observe(this.manager);
+		return turns;
+	}
+
+	private String commit() {
+		return this.transactions.execute((status) -> "committed");
+	}
+
+}
