@@ -83,6 +83,7 @@ final class SharedTables {
 	 * @return why commits are not durable, or {@code null} if they are
 	 */
 	@Nullable String prepare(OmniPaxosJdbcProperties properties, boolean named, List<String> givenUp) {
+		checkSchemaOfPool();
 		try (JdbcSharedStorage storage = connect()) {
 			String weakness = storage.weakness();
 			createTables(storage, properties);
@@ -94,6 +95,16 @@ final class SharedTables {
 			claim(storage, clusters.contains(this.cluster), givenUp);
 			checkName(clusters, named);
 			return weakness;
+		}
+	}
+
+	/** Each connection of such a pool could find, or create, other tables. */
+	private void checkSchemaOfPool() {
+		String lost = this.connections.schemaLostByPool();
+		if (lost != null) {
+			throw new InvalidConfigurationPropertyValueException(SCHEMA, lost,
+					("has no lasting effect with 'auto-commit=false', because a rollback undoes it. Add"
+							+ " 'currentSchema=%s' to the URL instead").formatted(lost));
 		}
 	}
 
@@ -117,8 +128,13 @@ final class SharedTables {
 			throw ex;
 		}
 		catch (StorageException ex) {
-			throw storage.otherSchemas().isEmpty() ? ex : new InvalidConfigurationPropertyValueException(SCHEMA, null,
-					"must name the schema with the tables, unless the URL does. " + ex.getMessage());
+			List<OtherSchema> others = storage.otherSchemas();
+			if (others.stream().anyMatch(OtherSchema::readable)) {
+				throw new InvalidConfigurationPropertyValueException(SCHEMA, null,
+						"must name the schema with the tables, unless the URL does. " + ex.getMessage());
+			}
+			throw others.isEmpty() ? ex
+					: new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, "database", ex.getMessage());
 		}
 	}
 

@@ -63,6 +63,12 @@ class DatabaseSchemaTests {
 		assertThatThrownBy(() -> this.instances.start("omnipaxos.storage.jdbc.initialize-schema=never"))
 			.hasStackTraceContaining("spring.datasource.hikari.schema")
 			.hasStackTraceContaining("add 'currentSchema=app,public' to the URL");
+
+		String user = this.instances.name();
+		this.instances.jdbc().execute("create user %1$s; grant all on all tables in schema app to %1$s".formatted(user));
+		assertThatThrownBy(() -> this.instances.start("omnipaxos.storage.jdbc.initialize-schema=never",
+				"spring.datasource.url=" + this.instances.url().replace("user=postgres", "currentSchema=app&user=" + user)))
+			.hasStackTraceContaining("GRANT USAGE ON SCHEMA app");
 	}
 
 	@Test

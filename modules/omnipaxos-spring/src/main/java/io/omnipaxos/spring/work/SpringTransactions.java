@@ -81,11 +81,13 @@ final class SpringTransactions implements WorkTransactions {
 		this.tables = (manager != null && jdbc)
 				? WorkTables.of(manager, (node != null) ? node.clusterName() : "default", local) : null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
-		this.turns = new StepTurns((this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE, TURN_PATIENCE);
+		this.turns = new StepTurns(
+				(this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE, TURN_PATIENCE);
 		if (this.tables != null) {
 			beans.getBeanProvider(TransactionAspectSupport.class).forEach(StepIsolation::observe);
 			// The plain steps of tenants use many pools.
-			if (manager instanceof ConfigurableTransactionManager observable && !PoolSize.isRouting(this.tables.dataSource())) {
+			if (manager instanceof ConfigurableTransactionManager observable
+					&& !PoolSize.isRouting(this.tables.dataSource())) {
 				this.turns.observe(observable);
 			}
 		}
@@ -144,7 +146,8 @@ final class SpringTransactions implements WorkTransactions {
 		if (isActive() && this.warnedOfWait.compareAndSet(false, true)) {
 			logger.warn("The transaction {} asks for the result of a workflow. If such transactions wait with all"
 					+ " connections of the pool, steps get none, and the instance hangs. Wait after the commit instead",
-					Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), "of this thread"));
+					Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(),
+							"of this thread"));
 		}
 	}
 

@@ -424,7 +424,8 @@ class SpringTransactionsTests {
 
 	}
 
-	record Orders(JdbcTemplate jdbc, TransactionTemplate transactions, AtomicInteger attempts, CompletableFuture<Integer> ended) {
+	record Orders(JdbcTemplate jdbc, TransactionTemplate transactions, AtomicInteger attempts,
+			CompletableFuture<Integer> ended) {
 
 		@Durable
 		void bookLate(String guest, Steps steps) {

@@ -378,8 +378,9 @@ public final class JdbcSharedStorage implements SharedStorage {
 	 *
 	 * @param name its name, quoted as a statement needs it
 	 * @param hidden whether it is in the search path, after another one with such tables
+	 * @param readable whether the user has the rights to read the tables
 	 */
-	public record OtherSchema(String name, boolean hidden) {
+	public record OtherSchema(String name, boolean hidden, boolean readable) {
 	}
 
 }

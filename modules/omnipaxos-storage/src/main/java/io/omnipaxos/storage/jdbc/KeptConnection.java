@@ -136,11 +136,17 @@ final class KeptConnection implements AutoCloseable {
 		String create = "Set omnipaxos.storage.jdbc.initialize-schema=always, or run the script"
 				+ " io/omnipaxos/storage/jdbc/%s of omnipaxos-storage".formatted(open.script());
 		try {
-			List<String> schemas = SharedSchema.others(open).stream().map(OtherSchema::name).toList();
-			return schemas.isEmpty() ? create
-					: ("The connection does not search %s, where there are such tables. To use them, add"
-							+ " 'currentSchema=%s,public' to the URL. To start empty instead: %s")
-						.formatted(schemas, schemas.get(0), create);
+			List<OtherSchema> others = SharedSchema.others(open);
+			List<String> readable = others.stream().filter(OtherSchema::readable).map(OtherSchema::name).toList();
+			if (!readable.isEmpty()) {
+				return ("The connection does not search %s, where there are such tables. To use them, add"
+						+ " 'currentSchema=%s,public' to the URL. To start empty instead: %s")
+					.formatted(readable, readable.get(0), create);
+			}
+			return others.isEmpty() ? create
+					: ("The user may not read such tables in %s. To use them, GRANT USAGE ON SCHEMA %s, and the rights"
+							+ " in docs/reference/sql-schemas.md. To start empty instead: %s")
+						.formatted(others.stream().map(OtherSchema::name).toList(), others.get(0).name(), create);
 		}
 		catch (SQLException ex) {
 			failure.addSuppressed(ex);

@@ -31,10 +31,11 @@ final class SharedSchema {
 		.toList();
 
 	private static final String OTHER_SCHEMAS = """
-			select quote_ident(nspname), nspname = any(current_schemas(false))
+			select quote_ident(nspname), nspname = any(current_schemas(false)),
+				has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select')
 			from pg_class c join pg_namespace n on n.oid = relnamespace
 			where relname = 'omnipaxos_shared_log' and relkind = 'r' and not pg_table_is_visible(c.oid)
-			and has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') order by nspname""";
+			order by nspname""";
 
 	private SharedSchema() {
 	}
@@ -99,7 +100,7 @@ final class SharedSchema {
 		List<OtherSchema> found = new ArrayList<>();
 		if (session.sql() == SharedSql.POSTGRESQL) {
 			for (OtherSchema schema : others(session)) {
-				if (Sql.isTrue(session.connection(),
+				if (schema.readable() && Sql.isTrue(session.connection(),
 						"select count(*) > 0 from %s.omnipaxos_shared_log where cluster_name = ? and moved is null"
 							.formatted(schema.name()),
 						cluster)) {
@@ -112,8 +113,8 @@ final class SharedSchema {
 
 	/** Returns the schemas of PostgreSQL with tables that the session does not find. */
 	static List<OtherSchema> others(Session session) throws SQLException {
-		return (session.sql() != SharedSql.POSTGRESQL) ? List.of()
-				: session.rows(OTHER_SCHEMAS, (row) -> new OtherSchema(row.getString(1), row.getBoolean(2)));
+		return (session.sql() != SharedSql.POSTGRESQL) ? List.of() : session.rows(OTHER_SCHEMAS,
+				(row) -> new OtherSchema(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
 	}
 
 }

@@ -57,6 +57,9 @@ public final class GuardedTransactions {
 	/** Whether the server only has the name of one whose transactions can be watched. */
 	private volatile boolean imitation;
 
+	/** Whether a watch has worked. Proxies report outages with any error. */
+	private volatile boolean genuine;
+
 	private GuardedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
 		this.manager = manager;
 		this.dataSource = dataSource;
@@ -187,7 +190,7 @@ public final class GuardedTransactions {
 			}
 			catch (SQLException ex) {
 				rollBack(transaction, ex);
-				if (!SqlErrors.isPassing(ex)) {
+				if (!this.genuine && !SqlErrors.isPassing(ex)) {
 					this.imitation = true;
 					logger.warn("This database can't end the transactions of an instance that falls silent, so they may"
 							+ " block projections and steps. It said: {}", ex.getMessage());
@@ -227,6 +230,7 @@ public final class GuardedTransactions {
 					Statements.within(IdleLimit.SILENCE, connection,
 							(server == Server.MYSQL) ? IdleLimit.OfMySql::set : IdleLimit.OfPostgreSql::set),
 					this.others);
+			this.genuine = true;
 		}
 		catch (SQLException ex) {
 			// The pool would otherwise hand out a connection to a replica again.

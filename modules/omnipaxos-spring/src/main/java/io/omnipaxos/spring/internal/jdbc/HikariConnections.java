@@ -49,6 +49,19 @@ final class HikariConnections {
 		}
 	}
 
+	/** Returns the schema of a pool without auto-commit, if a connection has another. */
+	static @Nullable String lostSchema(DataSource dataSource) throws SQLException {
+		HikariDataSource pool = poolOf(dataSource);
+		if (pool == null || pool.isAutoCommit() || pool.getSchema() == null) {
+			return null;
+		}
+		try (Connection connection = pool.getConnection()) {
+			boolean lost = Server.of(connection) == Server.POSTGRESQL
+					&& !pool.getSchema().equals(connection.getSchema());
+			return lost ? pool.getSchema() : null;
+		}
+	}
+
 	private static DataSource driverOf(HikariDataSource pool) throws SQLException {
 		if (pool.getDataSource() != null) {
 			return pool.getDataSource();

@@ -73,8 +73,26 @@ public final class OwnConnections extends AbstractDataSource {
 			List<String> facts = new ArrayList<>(Statements.run(open, (Server.of(open) == Server.POSTGRESQL)
 					? "SELECT current_user, current_schemas(false)" : "SELECT current_user"));
 			facts.add("%s %s %s".formatted(open.getMetaData().getURL(), open.getCatalog(), open.getSchema()));
+			// A rollback would undo what the pool has set in a new connection.
+			if (!open.getAutoCommit()) {
+				open.commit();
+			}
 			return facts;
 		});
+	}
+
+	/**
+	 * Returns the schema that the pool sets, if its connections have lost it. Without
+	 * auto-commit, HikariCP sets it in a transaction, which PostgreSQL may roll back.
+	 */
+	public @Nullable String schemaLostByPool() {
+		try {
+			return (HAS_HIKARI && !this.derived) ? HikariConnections.lostSchema(this.dataSource) : null;
+		}
+		catch (SQLException | RuntimeException ex) {
+			log.debug("The pool can't be checked, and its first use reports why", ex);
+			return null;
+		}
 	}
 
 	/** Returns whether connections come from the pool, or some have had to. */

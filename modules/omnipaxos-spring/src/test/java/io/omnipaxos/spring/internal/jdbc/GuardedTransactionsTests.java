@@ -11,6 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.spring.Servers;
 import io.omnipaxos.test.internal.DatabaseRelay;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -100,6 +101,21 @@ class GuardedTransactionsTests {
 
 			assertThat(claimed.join()).isOne();
 			assertThat(holder.count()).isEqualTo(2);
+		}
+	}
+
+	@Test
+	void anUnknownErrorLeavesLaterTransactionsTheirLimit() throws IOException {
+		try (Application application = new Application(Kind.POSTGRESQL.newDatabase() + ",pg_catalog")) {
+			GuardedTransactions.Work<String, RuntimeException> limit = (status) -> application.jdbc
+				.queryForObject(Kind.POSTGRESQL.limit, String.class);
+			application.transactions.run(limit);
+
+			application.jdbc.execute("CREATE FUNCTION txid_current() RETURNS INT LANGUAGE sql AS 'SELECT 1 / 0'");
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> application.transactions.run(limit));
+			application.jdbc.execute("DROP FUNCTION txid_current()");
+
+			assertThat(application.transactions.run(limit)).isEqualTo("10s");
 		}
 	}
 

@@ -60,6 +60,20 @@ class OwnConnectionsTests {
 	}
 
 	@Test
+	void noticeThatAPoolWithoutAutoCommitHasLostItsSchemaAndDoNotCauseIt() throws SQLException {
+		this.pool.setSchema(this.name + "_tables");
+		this.pool.setAutoCommit(false);
+		assertThat(OwnConnections.like(this.pool).schemaLostByPool()).isNull();
+		assertThat(ask(this.pool, "current_schema()")).isEqualTo(this.pool.getSchema());
+
+		this.pool.getHikariPoolMXBean().softEvictConnections();
+		try (Connection fresh = this.pool.getConnection()) {
+			fresh.rollback();
+		}
+		assertThat(OwnConnections.like(this.pool).schemaLostByPool()).isEqualTo(this.pool.getSchema());
+	}
+
+	@Test
 	void followRotatedCredentials() {
 		OwnConnections own = OwnConnections.like(this.pool);
 		this.pool.getHikariConfigMXBean().setUsername("postgres");
