@@ -266,6 +266,10 @@ class SpringTransactionsTests {
 	/** A data source that does not tell its size counts as a pool of ten. */
 	@Test
 	void stepsLeaveAFifthOfThePool() {
+		runSixTransactionalAndSixPlainSteps(8);
+	}
+
+	void runSixTransactionalAndSixPlainSteps(int atOnce) {
 		List<String> ids = IntStream.range(0, 12).mapToObj((number) -> "import-" + number).toList();
 		Orders orders = this.context.getBean(Orders.class);
 		ids.subList(0, 6).forEach((id) -> get(this.work.start(id, Orders::importAll, id)));
@@ -274,7 +278,7 @@ class SpringTransactionsTests {
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
 			.during(Duration.ofMillis(300))
-			.until(() -> orders.attempts().get() == 8);
+			.until(() -> orders.attempts().get() == atOnce);
 		orders.ended().complete(0);
 		ids.forEach((id) -> get(this.work.result(id, Integer.class)));
 		assertThat(orders.attempts()).hasValue(12);

@@ -31,6 +31,13 @@ class TenantTransactionsTests extends SpringTransactionsTests {
 		return routing;
 	}
 
+	/** Plain steps may use the pools of tenants, so they take no turns. */
+	@Test
+	@Override
+	void stepsLeaveAFifthOfThePool() {
+		runSixTransactionalAndSixPlainSteps(12);
+	}
+
 	@Test
 	void theStartOfATenantRunsAndLeavesNoRow() {
 		tenant.set("acme");
