@@ -104,7 +104,8 @@ final class SharedTables {
 		if (lost != null) {
 			throw new InvalidConfigurationPropertyValueException(SCHEMA, lost,
 					("has no lasting effect with 'auto-commit=false', because a rollback undoes it. Add"
-							+ " 'currentSchema=%s' to the URL instead").formatted(lost));
+							+ " 'currentSchema=%s' to the URL instead")
+						.formatted(lost));
 		}
 	}
 
@@ -133,8 +134,8 @@ final class SharedTables {
 				throw new InvalidConfigurationPropertyValueException(SCHEMA, null,
 						"must name the schema with the tables, unless the URL does. " + ex.getMessage());
 			}
-			throw others.isEmpty() ? ex
-					: new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, "database", ex.getMessage());
+			throw others.isEmpty() ? ex : new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY,
+					"database", "needs its tables. " + ex.getMessage());
 		}
 	}
 
@@ -167,7 +168,7 @@ final class SharedTables {
 		}
 		catch (StorageException ex) {
 			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, "database",
-					("%s. The user needs SELECT, INSERT, UPDATE and DELETE on the tables omnipaxos_*, and"
+					("can't be used. %s. The user needs SELECT, INSERT, UPDATE and DELETE on omnipaxos_*, and"
 							+ " docs/deploy/database.md lists the databases and proxies that work")
 						.formatted(ex.getMessage()));
 		}

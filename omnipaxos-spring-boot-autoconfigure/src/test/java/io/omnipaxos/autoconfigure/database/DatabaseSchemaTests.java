@@ -65,9 +65,11 @@ class DatabaseSchemaTests {
 			.hasStackTraceContaining("add 'currentSchema=app,public' to the URL");
 
 		String user = this.instances.name();
-		this.instances.jdbc().execute("create user %1$s; grant all on all tables in schema app to %1$s".formatted(user));
+		this.instances.jdbc()
+			.execute("create user %1$s; grant all on all tables in schema app to %1$s".formatted(user));
 		assertThatThrownBy(() -> this.instances.start("omnipaxos.storage.jdbc.initialize-schema=never",
-				"spring.datasource.url=" + this.instances.url().replace("user=postgres", "currentSchema=app&user=" + user)))
+				"spring.datasource.url="
+						+ this.instances.url().replace("user=postgres", "currentSchema=app&user=" + user)))
 			.hasStackTraceContaining("GRANT USAGE ON SCHEMA app");
 	}
 
