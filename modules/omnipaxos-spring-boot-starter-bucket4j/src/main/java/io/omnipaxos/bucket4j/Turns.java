@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import io.github.bucket4j.TimeMeter;
 import io.github.bucket4j.TimeoutException;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the callers of a bucket in turns. A turn reads the bucket once, computes the
  * answers of all callers that wait, and submits one swap. If each caller swapped, most
- * swaps of a busy bucket would conflict. Thread-safe.
+ * swaps of a busy bucket would conflict.
+ * <p>
+ * A turn begins with the copy of this instance, as the swap fails if that is outdated.
+ * Only a turn without a swap has to read from the cluster. Thread-safe.
  */
 final class Turns {
 
@@ -84,13 +88,14 @@ final class Turns {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void serve(String id, List<Caller<?>> callers) {
-		fromCluster(this.table.read((buckets) -> buckets.get(id))).thenCompose((found) -> attempt(id, callers, found))
-			.whenComplete((done, failure) -> {
-				if (failure != null) {
-					callers.forEach((caller) -> caller.answer().completeExceptionally(failure));
-				}
-				serveNext(id);
-			});
+		// During an outage, a swap would wait, and take the tokens of callers that have
+		// left.
+		read(id, callers, !this.table.log().status().connectivity().leader()).whenComplete((done, failure) -> {
+			if (failure != null) {
+				callers.forEach((caller) -> caller.answer().completeExceptionally(failure));
+			}
+			serveNext(id);
+		});
 	}
 
 	private void serveNext(String id) {
@@ -105,16 +110,22 @@ final class Turns {
 		serve(id, next);
 	}
 
-	private CompletableFuture<Void> attempt(String id, List<Caller<?>> callers, Stored found) {
+	private CompletableFuture<Void> read(String id, List<Caller<?>> callers, boolean current) {
+		Function<BucketTable, Stored> query = (buckets) -> buckets.get(id);
+		return fromCluster(current ? this.table.read(query) : this.table.readLocal(query))
+			.thenCompose((found) -> attempt(id, callers, found, current));
+	}
+
+	private CompletableFuture<Void> attempt(String id, List<Caller<?>> callers, Stored found, boolean current) {
 		Turn turn = new Turn(found, this.clock.currentTimeNanos());
 		callers.stream().filter((caller) -> !caller.answer().isDone()).forEach(turn::compute);
 		if (turn.changed == null) {
-			return turn.answer();
+			return current ? turn.answer() : read(id, callers, true);
 		}
 		return fromCluster(this.table.submit(new Swap(id, found.version(), turn.changed, this.maxBuckets)))
 			.thenCompose((swap) -> switch (swap.outcome()) {
 				case SWAPPED -> turn.answer();
-				case CONFLICT -> attempt(id, callers, swap.found());
+				case CONFLICT -> attempt(id, callers, swap.found(), true);
 				case FULL -> throw new IllegalStateException(("There is no room for another bucket until others expire."
 						+ " To keep more than %s, raise 'omnipaxos.bucket4j.max-buckets'")
 					.formatted(this.maxBuckets));
@@ -153,7 +164,7 @@ final class Turns {
 				this.answers.add(() -> caller.answer().complete(result));
 			}
 			catch (RuntimeException ex) {
-				caller.answer().completeExceptionally(ex);
+				this.answers.add(() -> caller.answer().completeExceptionally(ex));
 			}
 		}
 

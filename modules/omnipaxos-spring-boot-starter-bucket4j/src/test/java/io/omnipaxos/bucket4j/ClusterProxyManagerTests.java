@@ -1,9 +1,11 @@
 package io.omnipaxos.bucket4j;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeoutException;
@@ -14,6 +16,7 @@ import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.bucket4j.OmniPaxosBucket4jAutoConfiguration.Settings;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
@@ -74,6 +77,30 @@ class ClusterProxyManagerTests {
 		long version = version();
 		assertThat(bucket(2, "a").tryConsume(1)).isFalse();
 		assertThat(version()).isEqualTo(version);
+	}
+
+	@Test
+	@SuppressWarnings("unchecked")
+	void onlyARefusalReadsFromTheCluster() {
+		Replicated<BucketTable> table = this.cluster.replicated(1, BucketTable.class);
+		List<String> calls = new CopyOnWriteArrayList<>();
+		Replicated<BucketTable> watched = (Replicated<BucketTable>) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { Replicated.class }, (proxy, method, arguments) -> {
+					calls.add(method.getName());
+					return method.invoke(table, arguments);
+				});
+		Bucket bucket = new ClusterProxyManager(watched, 3, new Patience().patientConfig()).getProxy("a",
+				() -> Limits.daily(1000));
+
+		// The first call creates the bucket, and a busy node may miss its leader.
+		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			calls.clear();
+			assertThat(bucket.tryConsume(1)).isTrue();
+			assertThat(calls).containsOnlyOnce("submit").doesNotContain("read");
+		});
+		calls.clear();
+		assertThat(bucket.tryConsume(1001)).isFalse();
+		assertThat(calls).containsOnlyOnce("read").doesNotContain("submit");
 	}
 
 	/** Is the last, because all buckets soon expire once the days have passed. */
