@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.database;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -78,6 +79,27 @@ class DatabaseModeTests {
 		assertThat(
 				this.instances.jdbc().queryForObject("select count(*) from omnipaxos_shared_instance", Integer.class))
 			.isOne();
+	}
+
+	@Test
+	void eachInstanceTakesOverAProjectionThatTheOtherLeaves() {
+		List<ConfigurableApplicationContext> both = List.of(this.instances.start(), this.instances.start());
+		List<String> expected = new ArrayList<>();
+		Runnable booking = () -> {
+			String seat = "seat-" + expected.size();
+			expected.add("audit " + seat);
+			seats(both.get(0)).submit(new Book(seat)).join();
+			await().atMost(PATIENCE).untilAsserted(() -> assertThat(calls()).hasSameSizeAs(expected));
+		};
+		for (ConfigurableApplicationContext paused : both) {
+			booking.run();
+			booking.run();
+			assertThat(seats(paused).log().pause("audit")).isTrue();
+			booking.run();
+			seats(paused).log().resume("audit");
+		}
+
+		assertThat(calls()).containsExactlyInAnyOrderElementsOf(expected);
 	}
 
 	@Test

@@ -85,6 +85,10 @@ final class Positions {
 		return found;
 	}
 
+	boolean hasSharedLogs() {
+		return this.sharedLogs;
+	}
+
 	PlatformTransactionManager manager() {
 		return this.transactions.manager();
 	}

@@ -39,6 +39,8 @@ final class Projector {
 
 	private final String owner;
 
+	private final Standby standby;
+
 	/** Position in the table, or {@code null} while it is not known. */
 	private @Nullable Position position;
 
@@ -67,6 +69,7 @@ final class Projector {
 		this.check = (guard != null)
 				? new PositionCheck(settings.name(), positions, source, guard, methods.canStartOver()) : null;
 		this.owner = source.owner();
+		this.standby = new Standby(() -> source.log().indexes().decided());
 	}
 
 	/**
@@ -244,6 +247,10 @@ final class Projector {
 			if (wanted.isEmpty()) {
 				return;
 			}
+			if (this.standby.waitsFor(wanted.get(0).index())) {
+				this.position = null;
+				return;
+			}
 			int single = sizeOfFirstCommand(wanted);
 			int size = (wanted.get(0).index() < this.suspectedUntil) ? single : wanted.size();
 			take(from, wanted.subList(0, size), size == single);
@@ -324,6 +331,7 @@ final class Projector {
 	private void move(Position from, Position to, Runnable work) {
 		boolean done = this.positions.move(from, to, work);
 		this.position = done ? to : null;
+		this.standby.setOvertaken(!done && this.positions.hasSharedLogs());
 		this.moved |= done;
 	}
 
