@@ -47,8 +47,8 @@ public interface Transport extends AutoCloseable {
 
 	/**
 	 * Returns whether the process of a peer has ended, because its machine refuses
-	 * connections to it. That is false for a peer that is only silent, and if this is not
-	 * known. May block for up to a second.
+	 * connections to it, or a shared database has lost its connections. That is false for
+	 * a peer that is only silent, and if this is not known. May block for up to a second.
 	 */
 	default boolean hasEnded(NodeId peer) {
 		return false;

@@ -15,8 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the workers whose process has certainly ended, before their leases do. That
- * only saves time: where it is not known, as without connections between the nodes, their
- * locks decide.
+ * only saves time: where it is not known, as behind a proxy, their locks decide.
  */
 final class EndedWorkers {
 
@@ -57,8 +56,8 @@ final class EndedWorkers {
 	}
 
 	/**
-	 * Removes those of nodes that refuse connections. Only the leader does so: a node
-	 * that it can't reach could not store its steps.
+	 * Removes those of nodes whose end the transport has seen. Only the leader does so: a
+	 * node that it can't reach could not store its steps.
 	 * @param workers as they were before this call, so that none of a later process is
 	 * among them
 	 */

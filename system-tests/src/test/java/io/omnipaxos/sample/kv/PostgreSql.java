@@ -169,7 +169,7 @@ final class PostgreSql implements AutoCloseable {
 		}
 	}
 
-	private boolean holds(String sql) {
+	boolean holds(String sql) {
 		return holds(url(), sql);
 	}
 

@@ -16,6 +16,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.internal.shared.Anchor;
+import io.omnipaxos.core.internal.shared.Announcements;
+import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.Page;
@@ -366,6 +368,16 @@ public final class JdbcSharedStorage implements SharedStorage {
 				(session) -> session.change(
 						"delete from omnipaxos_shared_instance where cluster_name = ? and node_id = ?", this.cluster,
 						instance.value()));
+	}
+
+	@Override
+	public Attendance attendance(NodeId self, Attendance.Line line) {
+		return new SessionLocks(this.connection, this.cluster, self, line);
+	}
+
+	@Override
+	public Announcements announcements(NodeId self) {
+		return new Notifications(this.connection, this.cluster, self);
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.internal.shared.Anchor;
@@ -115,6 +116,19 @@ final class SharedSchema {
 	static List<OtherSchema> others(Session session) throws SQLException {
 		return (session.sql() != SharedSql.POSTGRESQL) ? List.of() : session.rows(OTHER_SCHEMAS,
 				(row) -> new OtherSchema(row.getString(1), row.getBoolean(2), row.getBoolean(3)));
+	}
+
+	/**
+	 * Returns a number that tells a cluster from those in other schemas and databases of
+	 * its server, which share its locks or channels.
+	 */
+	static long scope(Session session, String cluster) throws SQLException {
+		String schema = Sql.row(session.connection(),
+				(session.sql() == SharedSql.POSTGRESQL) ? "select relnamespace::regnamespace::text from pg_class"
+						+ " where oid = 'omnipaxos_shared_instance'::regclass" : "select database()",
+				(row) -> row.getString(1));
+		byte[] name = (schema + "\n" + cluster).getBytes(StandardCharsets.UTF_8);
+		return UUID.nameUUIDFromBytes(name).getMostSignificantBits();
 	}
 
 }

@@ -15,7 +15,7 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
 /**
  * One connection to the logs and instances of a cluster, for one thread.
  * <p>
- * No method keeps a lock after it has returned, so a paused caller blocks no other. A
+ * No method keeps a lock for which others wait, so a paused caller blocks no other. A
  * method that throws a {@link StorageException} may have taken effect, or take effect
  * later. The next call connects again. It is a {@link StorageUnavailableException} if a
  * retry may succeed without an operator.
@@ -127,6 +127,16 @@ public interface SharedStorage extends AutoCloseable {
 
 	/** Removes an instance. */
 	void remove(NodeId instance);
+
+	/** Creates the attendance of an instance that has this connection. */
+	default Attendance attendance(NodeId self, Attendance.Line line) {
+		return Attendance.NONE;
+	}
+
+	/** Creates the announcements of an instance that has this connection. */
+	default Announcements announcements(NodeId self) {
+		return Announcements.NONE;
+	}
 
 	/** Releases the connection. */
 	@Override

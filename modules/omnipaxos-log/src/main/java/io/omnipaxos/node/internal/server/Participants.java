@@ -48,7 +48,7 @@ public interface Participants {
 	}
 
 	/** Takes what nodes that can't ask this one have to know about its state. */
-	default void announce(Set<String> effects, BooleanSupplier stopped) {
+	default void describeState(Set<String> effects, BooleanSupplier stopped) {
 	}
 
 	/** Returns whether another node has an effect, unless it has to be asked. */
@@ -59,6 +59,10 @@ public interface Participants {
 	/** Returns the length of the log before any entry of this node, or -1 if unknown. */
 	default long lengthAtStart() {
 		return -1;
+	}
+
+	/** Others are about to write, so a node that has to poll for that does so sooner. */
+	default void expectWrites() {
 	}
 
 	default EntryLimit entryLimit() {

@@ -51,7 +51,7 @@ final class Instances implements Participants {
 	}
 
 	@Override
-	public void announce(Set<String> effects, BooleanSupplier stopped) {
+	public void describeState(Set<String> effects, BooleanSupplier stopped) {
 		this.effects = effects;
 		this.stopped = stopped;
 	}
@@ -87,7 +87,8 @@ final class Instances implements Participants {
 	@Override
 	public Optional<NodeId> leader() {
 		View now = this.view;
-		List<Instance> rows = (System.nanoTime() - now.validUntil() < 0) ? now.rows() : List.of();
+		List<Instance> rows = (System.nanoTime() - now.validUntil() < 0 && !this.transport.isCutOff()) ? now.rows()
+				: List.of();
 		Stream<Instance> applying = rows.stream().filter((one) -> !one.facts().containsKey(this.stoppedFact));
 		return Stream.concat(applying, rows.stream()).findFirst().map(Instance::id);
 	}
@@ -122,6 +123,11 @@ final class Instances implements Participants {
 	@Override
 	public long lengthAtStart() {
 		return this.transport.loop().map((loop) -> loop.firstLength(this.log.name())).orElse(-1L);
+	}
+
+	@Override
+	public void expectWrites() {
+		this.transport.loop().ifPresent(LogLoop::expectWrites);
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.internal.shared.Anchor;
+import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.internal.shared.Page;
 import io.omnipaxos.core.internal.shared.SharedLog;
@@ -31,7 +33,7 @@ import io.omnipaxos.core.message.Message;
 /**
  * Appends and reads for all logs of an instance. A round has at most one commit and one
  * query for all of them, and the next batches accumulate meanwhile. Logs that this
- * instance does not use are only read at the {@link PollPace}.
+ * instance does not use are only read after an announcement, and at the {@link PollPace}.
  */
 final class LogLoop extends StorageLoop {
 
@@ -53,7 +55,16 @@ final class LogLoop extends StorageLoop {
 
 	private final Queue<CompletableFuture<Map<String, Long>>> wantedLengths = new ConcurrentLinkedQueue<>();
 
-	private final PollPace pace = new PollPace();
+	private final PollPace pace = new PollPace(System.nanoTime());
+
+	private final Roster roster;
+
+	private final Attendance attendance;
+
+	private final Announcer announcer;
+
+	/** Whether another instance has announced a write since the last poll began. */
+	private final AtomicBoolean announced = new AtomicBoolean();
 
 	/** Empty until the logs were found in the storage. */
 	private volatile Map<String, LogFeed> feeds = Map.of();
@@ -65,6 +76,9 @@ final class LogLoop extends StorageLoop {
 	/** When all logs were last read. */
 	private long polledAt = System.nanoTime();
 
+	/** Whether that left out a log whose replica was behind. */
+	private boolean skipped;
+
 	/** When to read the logs in which an own batch is after a gap. */
 	private long gapsAt;
 
@@ -74,9 +88,12 @@ final class LogLoop extends StorageLoop {
 	 * @param replicas takes a message for the replica of a log
 	 * @param snapshots takes a snapshot that a replica has installed
 	 */
-	LogLoop(SharedStorage storage, Map<String, LocalLog> locals, BiConsumer<String, Message> replicas,
+	LogLoop(SharedStorage storage, Roster roster, Map<String, LocalLog> locals, BiConsumer<String, Message> replicas,
 			BiConsumer<String, SharedSnapshot> snapshots, Consumer<Throwable> failures) {
 		super(storage, PATIENCE, failures);
+		this.roster = roster;
+		this.attendance = storage.attendance(roster.self(), Attendance.Line.LOGS);
+		this.announcer = new Announcer(storage.announcements(roster.self()), System.nanoTime());
 		this.locals = locals;
 		this.replicas = replicas;
 		this.snapshots = snapshots;
@@ -92,6 +109,18 @@ final class LogLoop extends StorageLoop {
 		if (this.requests.offer(new Request(log, request))) {
 			wake();
 		}
+	}
+
+	/** Has all logs read, because another instance has written. For any thread. */
+	void announced() {
+		this.announced.set(true);
+		wake();
+	}
+
+	/** Has the next polls come sooner. May be called by any thread. */
+	void expectWrites() {
+		this.pace.expect(System.nanoTime());
+		wake();
 	}
 
 	/** Returns {@link LogFeed#length()}. May be called by any thread. */
@@ -156,14 +185,24 @@ final class LogLoop extends StorageLoop {
 		if (this.feeds.size() < this.locals.size()) {
 			open();
 		}
+		this.attendance.attend();
 		Collection<LogFeed> all = this.feeds.values();
 		takeRequests();
 		// Also before a commit, during which the replicas can work.
 		all.forEach(this::deliver);
 		List<Append> batches = nextAppends(all);
+		if (!batches.isEmpty()) {
+			this.announcer.appending();
+		}
 		appendAndRead(all, batches);
 		all.forEach(this::deliver);
 		all.forEach(this::offerSnapshot);
+		long untilAnnouncement = this.roster.anotherListens() ? this.announcer.flush(System.nanoTime())
+				: Long.MAX_VALUE;
+		return Math.min(untilAnnouncement, untilStatement(all));
+	}
+
+	private long untilStatement(Collection<LogFeed> all) {
 		if (all.stream().anyMatch((feed) -> feed.wantsRead() || feed.wantsAppend())) {
 			return 0;
 		}
@@ -173,7 +212,7 @@ final class LogLoop extends StorageLoop {
 	}
 
 	private long untilPoll(long now) {
-		return this.polledAt + this.pace.pause(now) - now;
+		return this.polledAt + this.pace.pause(this.polledAt, this.roster.allListen() && !this.skipped) - now;
 	}
 
 	private void takeRequests() {
@@ -199,15 +238,25 @@ final class LogLoop extends StorageLoop {
 			takeRequests();
 		}
 		long now = System.nanoTime();
-		boolean polls = untilPoll(now) <= 0;
+		boolean told = this.announced.getAndSet(false);
+		boolean polls = told || untilPoll(now) <= 0;
 		boolean waited = now - this.gapsAt >= 0;
 		if (polls || all.stream().anyMatch((feed) -> feed.wantsRead() || (waited && feed.isAfterGap()))) {
 			List<LogFeed> readers = all.stream()
 				.filter((feed) -> feed.wantsRead() || feed.isAfterGap() || (polls && feed.canRead()))
 				.toList();
 			List<Anchor> anchors = readers.stream().map(LogFeed::anchor).toList();
-			take(readers, atOnce ? this.storage.appendAndRead(batches, anchors) : this.storage.read(anchors));
-			this.polledAt = polls ? System.nanoTime() : this.polledAt;
+			int foreign = take(readers,
+					atOnce ? this.storage.appendAndRead(batches, anchors) : this.storage.read(anchors));
+			// An own append or read often finds a batch just before its announcement
+			// arrives.
+			if (!told && (polls || !this.roster.allListen())) {
+				this.pace.found(foreign, System.nanoTime());
+			}
+			if (polls) {
+				this.polledAt = System.nanoTime();
+				this.skipped = readers.size() < all.size();
+			}
 			watchGaps(all, atOnce);
 			if (!batches.isEmpty() || all.stream().noneMatch(LogFeed::hasProposals)) {
 				this.contact.succeeded();
@@ -215,19 +264,22 @@ final class LogLoop extends StorageLoop {
 		}
 	}
 
-	private void take(List<LogFeed> readers, List<Page> pages) {
+	/** Returns the number of new batches of other instances. */
+	private int take(List<LogFeed> readers, List<Page> pages) {
+		int foreign = 0;
 		this.contact.answered();
 		long now = System.nanoTime();
 		for (int i = 0; i < readers.size(); i++) {
 			LogFeed feed = readers.get(i);
 			if (feed.isIn(pages.get(i))) {
-				this.pace.found(feed.take(pages.get(i), now), now);
+				foreign += feed.take(pages.get(i), now);
 			}
 			else {
 				skipToSnapshot(feed);
 			}
 		}
 		reportLengths(readers);
+		return foreign;
 	}
 
 	/**

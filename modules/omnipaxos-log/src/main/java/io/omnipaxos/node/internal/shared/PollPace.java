@@ -6,20 +6,35 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Determines how often the storage is asked for the writes of other instances: twice as
- * often as they have written lately, within limits. A single write, such as the renewal
- * of a lease, does not make an idle cluster poll faster.
+ * often as they have written lately without announcing it, within limits. A single write,
+ * such as the renewal of a lease, does not make an idle cluster poll faster.
  */
 final class PollPace {
 
 	private static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	/** With its upkeep, an idle instance makes fewer than ten queries a second. */
 	private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
+
+	/** If all writes are announced, a poll only makes up for a lost announcement. */
+	private static final long ANNOUNCED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private static final long EXPECTING_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
 	private static final int SAMPLES = 8;
 
 	/** When the latest batches were found. */
 	private final Deque<Long> found = new ArrayDeque<>();
+
+	private volatile long expectedAt;
+
+	PollPace(long now) {
+		this.expectedAt = now - 2 * MAX_NANOS;
+	}
+
+	/** Has the next pauses begin short, and grow by half. May be called by any thread. */
+	void expect(long now) {
+		this.expectedAt = now;
+	}
 
 	void found(int batches, long now) {
 		for (int i = 0; i < Math.min(batches, SAMPLES); i++) {
@@ -30,10 +45,15 @@ final class PollPace {
 		}
 	}
 
-	/** Returns the nanoseconds until the next poll. */
-	long pause(long now) {
-		return (this.found.size() < SAMPLES) ? MAX_NANOS
-				: Math.max(MIN_NANOS, Math.min(MAX_NANOS, (now - this.found.getFirst()) / (2 * SAMPLES)));
+	/**
+	 * Returns the nanoseconds between a poll and the next one.
+	 * @param announced whether all other instances announce their writes to this one
+	 */
+	long pause(long polledAt, boolean announced) {
+		long longest = announced ? ANNOUNCED_NANOS
+				: Math.min(MAX_NANOS, Math.max(EXPECTING_NANOS, (polledAt - this.expectedAt) / 2));
+		return (this.found.size() < SAMPLES) ? longest
+				: Math.min(longest, Math.max(MIN_NANOS, (polledAt - this.found.getFirst()) / (2 * SAMPLES)));
 	}
 
 }

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
+import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
@@ -31,6 +33,9 @@ final class Roster {
 	/** Its value is the number of the instance's {@link Release}. */
 	private static final String RELEASE = "release";
 
+	/** The instance receives announcements, and sends its own to others that do. */
+	private static final String LISTENS = "listens";
+
 	private static final long KEEP_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
 	/** A restart must not hide a loss, so its row stays until an operator has seen it. */
@@ -46,10 +51,23 @@ final class Roster {
 
 	private volatile @Nullable Reading clock;
 
+	private volatile Absences absences = Absences.NONE;
+
+	private volatile boolean anotherListens;
+
+	private volatile boolean allListen;
+
+	/** The {@link System#nanoTime()} at which the lease of this instance ends. */
+	private long validUntil;
+
 	Roster(NodeId self, String name, List<Instances> logs) {
 		this.self = self;
 		this.name = name;
 		this.logs = logs;
+	}
+
+	NodeId self() {
+		return this.self;
 	}
 
 	/** Makes this instance lead no log, until its next renewal. */
@@ -57,20 +75,68 @@ final class Roster {
 		this.logs.forEach((log) -> log.update(List.of(), System.nanoTime()));
 	}
 
-	void renew(SharedStorage storage) {
+	void renew(SharedStorage storage, boolean listens) {
 		if (this.instances.isEmpty()) {
 			storage.instances().stream().filter(Instance::isRunning).forEach(Roster::checkRelease);
 		}
-		long validUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Instance.LEASE_MILLIS);
-		storage.renew(this.self, this.name, facts());
+		long leaseEnd = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Instance.LEASE_MILLIS);
+		storage.renew(this.self, this.name, facts(listens));
 		List<Instance> found = storage.instances();
 		found.stream().findFirst().ifPresent((any) -> this.clock = new Reading(any.now(), System.nanoTime()));
 		report(this.instances, found);
 		this.instances = found;
-		this.logs.forEach((log) -> log.update(found, validUntil));
+		this.validUntil = leaseEnd;
+		this.anotherListens = others().anyMatch((other) -> other.facts().containsKey(LISTENS));
+		this.allListen = listens && others().allMatch((other) -> other.facts().containsKey(LISTENS));
+		tellLogs();
 		found.stream()
 			.filter((one) -> one.now() - one.renewed() > (hasLost(one) ? KEEP_LOST_MILLIS : KEEP_MILLIS))
 			.forEach((gone) -> storage.remove(gone.id()));
+	}
+
+	/**
+	 * Looks for instances that have ended, and returns the nanoseconds until the next
+	 * look.
+	 */
+	long check(Attendance attendance) {
+		Absences before = this.absences;
+		this.absences = before.next(attendance.absent(others().map(Instance::id).toList()), time().orElse(0));
+		others().filter((other) -> this.absences.hasEnded(other) && !before.hasEnded(other))
+			.forEach((other) -> logger.info("Instance {} has no connection to the database any more",
+					ForeignText.of(other.name())));
+		tellLogs();
+		return TimeUnit.MILLISECONDS.toNanos(this.absences.pause());
+	}
+
+	private Stream<Instance> others() {
+		return this.instances.stream().filter((one) -> one.isRunning() && !one.id().equals(this.self));
+	}
+
+	private void tellLogs() {
+		List<Instance> living = this.instances.stream().filter((one) -> !this.absences.hasEnded(one)).toList();
+		this.logs.forEach((log) -> log.update(living, this.validUntil));
+	}
+
+	/** Returns whether another instance was running at the last renewal. */
+	boolean knows(NodeId instance) {
+		return others().anyMatch((other) -> other.id().equals(instance));
+	}
+
+	/**
+	 * Returns whether an instance has ended, although its lease has not. For any thread.
+	 */
+	boolean hasEnded(NodeId instance) {
+		return others().anyMatch((other) -> other.id().equals(instance) && this.absences.hasEnded(other));
+	}
+
+	/** Returns whether this instance has to announce its writes. For any thread. */
+	boolean anotherListens() {
+		return this.anotherListens;
+	}
+
+	/** Returns whether all writes are announced to this instance. For any thread. */
+	boolean allListen() {
+		return this.allListen;
 	}
 
 	/** The instance that comes later gives way, so that the running ones keep serving. */
@@ -94,9 +160,12 @@ final class Roster {
 			.orElse(Release.PREVIOUS);
 	}
 
-	private Map<String, String> facts() {
+	private Map<String, String> facts(boolean listens) {
 		Map<String, String> facts = new TreeMap<>(Map.of(RELEASE, Integer.toString(Release.CURRENT)));
 		this.logs.forEach((log) -> log.describe(facts));
+		if (listens) {
+			facts.put(LISTENS, "");
+		}
 		return facts;
 	}
 

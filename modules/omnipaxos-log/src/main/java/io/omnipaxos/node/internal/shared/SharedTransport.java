@@ -122,8 +122,9 @@ public final class SharedTransport implements Transport, Participants.Source, Re
 		}
 		Roster roster = new Roster(self.pid(), this.name,
 				logs.stream().map((log) -> (Instances) log.participants()).toList());
-		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers, this::fail);
-		LogLoop loop = new LogLoop(this.connections.get(), this.locals.opened(), this::answer, upkeep::offer,
+		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers,
+				() -> loop().ifPresent(LogLoop::announced), this::fail);
+		LogLoop loop = new LogLoop(this.connections.get(), roster, this.locals.opened(), this::answer, upkeep::offer,
 				this::fail);
 		this.running = new Running(self.pid(), handler, logs, roster, loop, upkeep);
 		open(loop, upkeep);
@@ -262,6 +263,19 @@ public final class SharedTransport implements Transport, Participants.Source, Re
 		String problem = problem();
 		return Map.of(SharedStorage.VOTER,
 				new PeerConnection(problem == null, (problem != null) ? problem : VOTER_NAME, 0, 0, 0, 0));
+	}
+
+	/** Returns whether the storage has seen the connections of an instance end. */
+	@Override
+	public boolean hasEnded(NodeId peer) {
+		Running now = this.running;
+		return now != null && now.roster().hasEnded(peer);
+	}
+
+	/** Returns whether both connections fail, so that others may take this for ended. */
+	boolean isCutOff() {
+		Running now = this.running;
+		return now != null && now.loop().contact.problem() != null && now.upkeep().contact.problem() != null;
 	}
 
 	@Override

@@ -8,17 +8,33 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.omnipaxos.core.internal.shared.Announcements;
+import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedSnapshot;
 import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.NodeId;
 
 /**
- * Does what appends must not wait for: renews this instance's row, publishes snapshots,
- * and deletes old entries.
+ * Does what appends must not wait for: renews this instance's row, watches the other
+ * instances, publishes snapshots, and deletes old entries. In between, it receives
+ * announcements.
  */
 final class Upkeep extends StorageLoop {
 
 	private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(Instance.LEASE_MILLIS / 3);
+
+	/** Nothing can wake this thread while it waits for announcements. */
+	private static final long LISTEN_MILLIS = 100;
+
+	/** Limits the renewals that announcements of unknown instances cause. */
+	private static final long MIN_PERIOD_NANOS = PERIOD_NANOS / 20;
+
+	private final Attendance attendance;
+
+	private final Announcements announcements;
+
+	private final Runnable announced;
 
 	private final Roster roster;
 
@@ -26,11 +42,18 @@ final class Upkeep extends StorageLoop {
 
 	private long renewAt = System.nanoTime();
 
+	private long renewedAt = this.renewAt;
+
+	private long checkAt = this.renewAt;
+
 	private volatile @Nullable HistoryLostException loss;
 
-	Upkeep(SharedStorage storage, Roster roster, Map<String, SnapshotPublisher> publishers,
+	Upkeep(SharedStorage storage, Roster roster, Map<String, SnapshotPublisher> publishers, Runnable announced,
 			Consumer<Throwable> failures) {
 		super(storage, Duration.ofMillis(Instance.LEASE_MILLIS), failures);
+		this.attendance = storage.attendance(roster.self(), Attendance.Line.UPKEEP);
+		this.announcements = storage.announcements(roster.self());
+		this.announced = announced;
 		this.roster = roster;
 		this.publishers = publishers;
 	}
@@ -60,14 +83,17 @@ final class Upkeep extends StorageLoop {
 
 	void renew() {
 		long start = System.nanoTime();
-		this.roster.renew(this.storage);
+		this.attendance.attend();
+		this.roster.renew(this.storage, this.announcements.listen());
 		LogMovedException.unlessMoved(this.storage.logs()).forEach((name, log) -> {
 			SnapshotPublisher publisher = this.publishers.get(name);
 			if (publisher != null) {
 				publisher.found(log.snapshot());
 			}
 		});
+		this.renewedAt = start;
 		this.renewAt = start + PERIOD_NANOS;
+		this.checkAt = start;
 		this.contact.answered();
 	}
 
@@ -76,12 +102,32 @@ final class Upkeep extends StorageLoop {
 		if (System.nanoTime() - this.renewAt >= 0) {
 			renew();
 		}
+		this.attendance.attend();
+		if (System.nanoTime() - this.checkAt >= 0) {
+			long pause = this.roster.check(this.attendance);
+			this.checkAt = System.nanoTime() + pause;
+		}
 		boolean more = false;
 		for (SnapshotPublisher publisher : this.publishers.values()) {
 			more |= publisher.step(this.storage);
 		}
 		this.contact.succeeded();
-		return more ? 0 : this.renewAt - System.nanoTime();
+		long now = System.nanoTime();
+		long pause = more ? 0 : Math.min(this.renewAt - now, this.checkAt - now);
+		if (!this.announcements.listen()) {
+			return pause;
+		}
+		receive((int) Math.min(LISTEN_MILLIS, TimeUnit.NANOSECONDS.toMillis(Math.max(0, pause)) + 1));
+		return 0;
+	}
+
+	private void receive(int millis) {
+		for (NodeId sender : this.announcements.receive(millis)) {
+			this.announced.run();
+			if (!this.roster.knows(sender)) {
+				this.renewAt = this.renewedAt + MIN_PERIOD_NANOS;
+			}
+		}
 	}
 
 	@Override

@@ -138,10 +138,11 @@ class SnapshotInsideBatchTests {
 	/** Returns a loop that has delivered the snapshot, and has not read any batch. */
 	private LogLoop load() {
 		LocalLog local = new LocalLog(new MemoryStorageFactory("node-4", 0).open(LOG.name()));
-		LogLoop loop = new LogLoop(this.storage, Map.of(LOG.name(), local), (log, message) -> {
-		}, (log, installed) -> {
-		}, (failure) -> {
-		});
+		LogLoop loop = new LogLoop(this.storage, new Roster(new NodeId(2), "host", List.of()),
+				Map.of(LOG.name(), local), (log, message) -> {
+				}, (log, installed) -> {
+				}, (failure) -> {
+				});
 		loop.round();
 		loop.offer(LOG.name(), new FetchDecided(1, null, 0));
 		return loop;
