@@ -23,6 +23,7 @@ import io.omnipaxos.cache.EvictionTable.Renew;
 import io.omnipaxos.cache.Freshness.Moment;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
@@ -82,7 +83,10 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	private volatile boolean needsLease = true;
 
-	Evictions(Replicated<EvictionTable> table, Freshness freshness) {
+	private final boolean waitsForOthers;
+
+	Evictions(Replicated<EvictionTable> table, Freshness freshness, boolean waitsForOthers) {
+		this.waitsForOthers = waitsForOthers;
 		this.table = table;
 		this.freshness = freshness;
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-caches-");
@@ -113,7 +117,8 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	}
 
 	/**
-	 * Returns when no instance serves a value of these slots that was loaded before.
+	 * Returns when no instance serves a value of these slots that was loaded before, or
+	 * only this one if it does not wait for others.
 	 * @return index of the eviction, or -1 if waiting for it would block the start
 	 * @throws IllegalStateException if the cluster does not answer
 	 */
@@ -193,9 +198,15 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	 * longer.
 	 */
 	private CompletableFuture<Long> confirmed(long index) {
+		CompletableFuture<Long> confirmed = this.waitsForOthers ? knownToAll(index)
+				: this.subscription.reached(index + 1).thenApply((position) -> index);
+		return confirmed.completeOnTimeout(index, EvictionTable.LEASE.toNanos(), TimeUnit.NANOSECONDS);
+	}
+
+	private CompletableFuture<Long> knownToAll(long index) {
 		CompletableFuture<Long> confirmed = new CompletableFuture<>();
 		checkHolders(index, index, confirmed);
-		return confirmed.completeOnTimeout(index, EvictionTable.LEASE.toNanos(), TimeUnit.NANOSECONDS);
+		return confirmed;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -314,6 +325,8 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		@Override
 		public void onEvents(List<Event<Evicted>> events, long next) {
 			events.forEach((event) -> Evictions.this.freshness.evicted(event.value().slots(), event.index()));
+			// The confirmations follow, and often the next eviction.
+			Participants.of(Evictions.this.table.log()).expectWrites();
 			renew();
 		}
 

@@ -29,6 +29,7 @@ import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
 import org.springframework.boot.cache.autoconfigure.CacheProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
@@ -95,8 +96,11 @@ public final class OmniPaxosCacheAutoConfiguration {
 		}
 
 		@Bean
-		Evictions omniPaxosEvictions(Replicated<EvictionTable> table, Freshness freshness) {
-			return new Evictions(table, freshness);
+		Evictions omniPaxosEvictions(Replicated<EvictionTable> table, Freshness freshness, Environment environment) {
+			return new Evictions(table, freshness,
+					Binder.get(environment)
+						.bind("omnipaxos.cache.wait-for-others", Boolean.class)
+						.orElseGet(() -> true));
 		}
 
 		/**

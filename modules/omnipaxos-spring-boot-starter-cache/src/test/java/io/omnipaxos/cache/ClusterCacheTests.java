@@ -248,6 +248,25 @@ class ClusterCacheTests {
 		assertThat(List.of(get(3, "new"), get(3, "newer"))).containsExactly("new", "newer");
 	}
 
+	/** An eviction that waited would outlast the lease of the third instance. */
+	@Test
+	void evictionThatDoesNotWaitForOthersHoldsAtItsOwnInstance() {
+		Freshness here = new Freshness();
+		try (Evictions evictions = new Evictions(this.cluster.replicated(1, EvictionTable.class), here, false)) {
+			evictions.takeNoLease();
+			evictions.setPatience(Shop.PATIENCE);
+			evictions.start();
+			await().atMost(Shop.PATIENCE).pollInSameThread().untilAsserted(() -> {
+				this.cluster.heal();
+				await().atMost(Shop.PATIENCE).until(this.cluster.bean(3, Freshness.class)::hasLease);
+				this.cluster.isolate(3);
+				long index = evictions.evict(List.of(7));
+				assertThat(here.isFresh(7, index)).isFalse();
+				assertThat(this.cluster.bean(3, Freshness.class).hasLease()).isTrue();
+			});
+		}
+	}
+
 	@Test
 	void evictionThatHasFailedIsRepeatedWithThoseThatItsCallerHasSkipped() {
 		whileWritesAreRefused(() -> assertThatIllegalStateException().isThrownBy(() -> at(1).evictFromTwo(this.key))
