@@ -91,6 +91,7 @@ class MixedWorkflowsTests {
 		upgraded.runWorkflows(true);
 		call(() -> upgraded.start("trip", "trip"));
 		await(old, "trip", "WAITING approval");
+		beginNovelties(upgraded, old);
 		call(upgraded::snapshot);
 		finish("c", start(2, false));
 		call(() -> old.answer("trip", "approval", APPROVAL));
@@ -100,7 +101,22 @@ class MixedWorkflowsTests {
 			start(node, true).runWorkflows(true);
 		}
 		assertThat(call(() -> this.nodes.get(0).result("trip"))).isEqualTo("trip/hotel unchanged x");
+		finishNovelties(this.nodes.get(0));
 		checkEffects();
+	}
+
+	private static void beginNovelties(WorkNode runner, WorkNode observer) {
+		for (String id : List.of("keyed", "race")) {
+			call(() -> runner.start(id, id));
+			await(observer, id, "until no instance of OmniPaxos 0.0.5 is left");
+		}
+	}
+
+	private static void finishNovelties(WorkNode caller) {
+		for (String id : List.of("keyed", "race")) {
+			call(() -> caller.retry(id));
+			await(caller, id, "DONE");
+		}
 	}
 
 	/** Each step has run once, in the release that had its workflow. */

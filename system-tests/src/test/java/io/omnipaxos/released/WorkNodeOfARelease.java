@@ -72,6 +72,9 @@ public final class WorkNodeOfARelease implements WorkNode {
 		if (index != BYSTANDER) {
 			this.runner.add(new Trips());
 		}
+		if (today) {
+			this.runner.add(new Novelties());
+		}
 		this.node.start();
 	}
 
@@ -206,6 +209,23 @@ public final class WorkNodeOfARelease implements WorkNode {
 		@Durable(name = "hotel", atOnce = 1)
 		String book(String id, Steps steps) {
 			return steps.id();
+		}
+
+	}
+
+	/** Needs commands at which the previous release would stop. */
+	static final class Novelties {
+
+		@Durable(name = "keyed", perKey = 1)
+		String keyed(String id, Steps steps) {
+			return id;
+		}
+
+		@Durable(name = "race")
+		String race(String id, Steps steps) {
+			steps.publish("stage", id);
+			String winner = steps.first("race", () -> steps.await("never", String.class), () -> id);
+			return winner.equals("again") ? winner : steps.restart("again");
 		}
 
 	}

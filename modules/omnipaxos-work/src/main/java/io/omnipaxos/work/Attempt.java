@@ -84,7 +84,7 @@ final class Attempt {
 		this.name = name;
 		this.options = options;
 		this.running = running;
-		this.key = UUID.nameUUIDFromBytes((journal.work.key() + "/" + name).getBytes(StandardCharsets.UTF_8))
+		this.key = UUID.nameUUIDFromBytes((journal.work.roundKey() + "/" + name).getBytes(StandardCharsets.UTF_8))
 			.toString();
 		this.begunAt = this.setup.clock.millis();
 	}
@@ -99,7 +99,7 @@ final class Attempt {
 		if (known != null && known.isDone()) {
 			return journal.read(current, type, known.text());
 		}
-		if (known != null && known.phase() == Phase.FAILED && !journal.undoing) {
+		if (known != null && known.phase() == Phase.FAILED && !journal.isUndoing(current)) {
 			throw new StepFailedException(name, String.valueOf(known.text()));
 		}
 		while (true) {
@@ -212,7 +212,8 @@ final class Attempt {
 			if (previous != null && !await(previous, Objects.requireNonNullElse(timeout, GRACE))) {
 				throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
 			}
-			return (timeout != null) ? callWithin(timeout, step) : step.call();
+			return (timeout != null || this.branch.lost != null)
+					? callWithin(Objects.requireNonNullElse(timeout, Options.LONGEST), step) : step.call();
 		}
 		finally {
 			this.branch.step = null;
@@ -244,7 +245,7 @@ final class Attempt {
 		own.step = this.name;
 		Thread thread = start(own, step, result);
 		long started = System.nanoTime();
-		await(this.journal.undoing ? result : CompletableFuture.anyOf(result, this.journal.cancelled), timeout);
+		await(endOrInterruption(result), timeout);
 		if (result.isDone()) {
 			this.branch.left = own.left;
 			try {
@@ -261,8 +262,20 @@ final class Attempt {
 		this.abandoned = true;
 		thread.interrupt();
 		Duration rest = timeout.minusNanos(System.nanoTime() - started);
-		await(result, (rest.compareTo(GRACE) > 0) ? rest : GRACE);
+		// No compensation must overtake the step that it undoes.
+		boolean patient = !this.branch.hasLost() || this.journal.names.hasCompensations();
+		await(result, (patient && rest.compareTo(GRACE) > 0) ? rest : GRACE);
+		if (this.branch.hasLost() && result.isDone() && !result.isCompletedExceptionally()) {
+			return result.get();
+		}
+		this.branch.checkRace();
 		throw this.journal.isCancelling() ? this.branch.leave(Why.CANCELLED, "the workflow was cancelled") : late;
+	}
+
+	private CompletableFuture<?> endOrInterruption(CompletableFuture<?> result) {
+		boolean cancellable = hasTimeout() && !this.journal.isUndoing(this.branch);
+		return CompletableFuture.anyOf(result, cancellable ? this.journal.cancelled : result,
+				(this.branch.lost != null) ? this.branch.lost : result);
 	}
 
 	private Thread start(Branch own, Callable<@Nullable String> step, CompletableFuture<@Nullable String> result) {
@@ -308,7 +321,9 @@ final class Attempt {
 		IncidentReport.send(this.journal, this.name, attempt,
 				TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun), thrown);
 		if (!this.options.isLast(attempt, thrown)) {
-			Step waiting = Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses());
+			Step waiting = (thrown instanceof RetryAfterException chosen)
+					? Step.failed(this.running.after(), failure.reason(), attempt, chosen.pause())
+					: Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses());
 			this.journal.store(this.branch, this.name, waiting);
 			return waiting;
 		}

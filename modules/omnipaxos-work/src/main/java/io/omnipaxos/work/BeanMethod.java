@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.WorkerCommand.Limit;
+import io.omnipaxos.work.WorkerCommand.LimitKeys;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,9 +42,10 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 		try {
 			values.check(found.argumentType());
 			values.check(found.resultType());
-			if (found.limit().atOnce() < 0 || found.limit().perSecond() < 0) {
+			if (found.limit().atOnce() < 0 || found.limit().perSecond() < 0 || found.keyLimit().most() < 0) {
 				throw new IllegalArgumentException("The limits of @Durable can't be negative");
 			}
+			found.checkKey();
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("%s: %s".formatted(method, ex.getMessage()), ex);
@@ -52,6 +54,9 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 	}
 
 	private static Optional<Durable> annotation(Class<?> type, Method method) {
+		if (method.getDeclaringClass() == type && method.isAnnotationPresent(Durable.class)) {
+			return Optional.of(method.getAnnotation(Durable.class));
+		}
 		return supertypes(type).flatMap((one) -> Arrays.stream(one.getDeclaredMethods()))
 			.filter((one) -> one.getName().equals(method.getName())
 					&& Arrays.equals(one.getParameterTypes(), method.getParameterTypes()))
@@ -64,6 +69,37 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 		return annotation(this.type, this.method)
 			.map((durable) -> new Limit(this.name, durable.atOnce(), durable.perSecond()))
 			.orElseGet(() -> new Limit(this.name, 0, 0));
+	}
+
+	/** Returns the command that sets its limit for each key. */
+	LimitKeys keyLimit() {
+		return annotation(this.type, this.method)
+			.map((durable) -> new LimitKeys(this.name, durable.key(), durable.perKey()))
+			.orElseGet(() -> new LimitKeys(this.name, "", 0));
+	}
+
+	/**
+	 * Only the names of a plain record are certain before an {@link #argument} is
+	 * written.
+	 */
+	private void checkKey() {
+		String path = keyLimit().path();
+		if (!path.isEmpty() && keyLimit().most() == 0) {
+			throw new IllegalArgumentException("The key of @Durable has no effect without a limit. Add perKey = 1");
+		}
+		Class<?> argument = this.method.getParameterTypes()[0];
+		boolean plain = argument.isRecord() && argument.getAnnotations().length == 0
+				&& Arrays.stream(argument.getDeclaredMethods()).allMatch((one) -> one.getAnnotations().length == 0);
+		if (plain && !path.isEmpty() && Arrays.stream(argument.getRecordComponents())
+			.noneMatch((one) -> (path + ".").startsWith(one.getName() + "."))) {
+			throw missingKey(path);
+		}
+	}
+
+	private IllegalArgumentException missingKey(String path) {
+		return new IllegalArgumentException(
+				"The argument of %s has no '%s'. Set the key of @Durable to the name that a component has in JSON"
+					.formatted(this.name, path));
 	}
 
 	/** Returns whether its works undo themselves after a failure. */
@@ -87,7 +123,7 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 	}
 
 	/** Returns a class, and after it the classes and interfaces that it extends. */
-	private static Stream<Class<?>> supertypes(Class<?> type) {
+	static Stream<Class<?>> supertypes(Class<?> type) {
 		return Stream.concat(Stream.of(type),
 				Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
 					.flatMap(BeanMethod::supertypes));
@@ -117,8 +153,13 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 
 	/** Returns an argument as JSON. */
 	String argument(Values values, Object argument) {
-		return Objects.requireNonNull(
+		String json = Objects.requireNonNull(
 				values.write(argumentType(), Objects.requireNonNull(argument, "A workflow needs an argument")));
+		LimitKeys limit = keyLimit();
+		if (limit.most() > 0 && KeyLimits.find(json, limit.path()).isMissingNode()) {
+			throw missingKey(limit.path());
+		}
+		return json;
 	}
 
 	/**

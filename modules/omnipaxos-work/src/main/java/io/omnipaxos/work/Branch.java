@@ -1,11 +1,12 @@
 package io.omnipaxos.work;
 
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-/** A sequence of steps in a run: that of the method, or one of {@link Steps#all}. */
+/** A sequence of steps in a run: that of the method, or one of a {@link Fork}. */
 final class Branch {
 
 	/** Place of the next step, or {@code null} if the order does not matter. */
@@ -26,12 +27,58 @@ final class Branch {
 	/** Name of the step that is running. */
 	@Nullable String step;
 
-	/** The call of {@link Steps#all} that it belongs to, if any. */
+	/** It undoes the loser of a {@link Race}. */
+	boolean undoing;
+
+	/** The fork that it belongs to, if any. */
 	final @Nullable Fork fork;
 
+	/**
+	 * Completes when it has lost a race, or a branch around it has. Outside of races, it
+	 * is {@code null}.
+	 */
+	final @Nullable CompletableFuture<Void> lost;
+
+	final Trail trail = new Trail();
+
 	Branch(@Nullable String last, @Nullable Fork fork) {
+		this(last, fork, (fork != null) ? fork.parent().lost : null);
+	}
+
+	Branch(@Nullable String last, @Nullable Fork fork, @Nullable CompletableFuture<Void> lost) {
 		this.last = last;
 		this.fork = fork;
+		this.lost = lost;
+	}
+
+	boolean hasLost() {
+		return this.lost != null && this.lost.isDone();
+	}
+
+	/** Runs an action as soon as it has lost. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void whenLost(Runnable action) {
+		if (this.lost != null) {
+			this.lost.thenRun(action);
+		}
+	}
+
+	/** Leaves it if it has lost. */
+	void checkRace() {
+		if (hasLost()) {
+			throw leave(Unwind.Why.LOST, "another branch was first. Don't catch this");
+		}
+	}
+
+	/** Notes what it has come to, if it may lose a race. */
+	void note(Trail.Mark mark) {
+		if (this.lost != null) {
+			this.trail.add(mark);
+		}
+	}
+
+	boolean wasLeft(Unwind.Why why) {
+		return this.left != null && this.left.why() == why;
 	}
 
 	/** Moves past a step, and returns the place of that step. */

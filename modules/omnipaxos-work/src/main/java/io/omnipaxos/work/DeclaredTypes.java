@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,22 +20,32 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds calls such as {@code steps.await("approval", Boolean.class)} in a class file. A
  * method can't be run beyond its stored steps, so nothing else tells the type of an
- * answer that comes early. Calls whose name or class is computed are not found.
+ * answer that comes early. A class with a computed name may belong to any name. Nothing
+ * is known if a class is computed, or if the steps may be passed to other classes.
  */
 final class DeclaredTypes {
 
 	private static final Logger logger = LoggerFactory.getLogger(DeclaredTypes.class);
+
+	/** Stands for computed names. No answer has this one. */
+	private static final String ANY_NAME = "";
+
+	/** Every value can be read as an object. */
+	private static final Map<String, Set<Class<?>>> UNCERTAIN = Map.of(ANY_NAME, Set.of(Object.class));
+
+	/** Generic functions can get the steps without saying so. */
+	private static final Set<String> FUNCTIONS = Set.of("apply", "accept", "invoke");
 
 	private static final ClassValue<Map<String, Set<Class<?>>>> FOUND = new ClassValue<>() {
 
 		@Override
 		protected Map<String, Set<Class<?>>> computeValue(Class<?> type) {
 			try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-				return (file != null) ? new DeclaredTypes(file.readAllBytes()).find(type.getClassLoader()) : Map.of();
+				return (file != null) ? new DeclaredTypes(file.readAllBytes()).find(type) : UNCERTAIN;
 			}
 			catch (IOException | ClassNotFoundException | LinkageError ex) {
 				logger.debug("Early answers to the workflows of {} are not checked", type, ex);
-				return Map.of();
+				return UNCERTAIN;
 			}
 		}
 
@@ -50,18 +61,22 @@ final class DeclaredTypes {
 
 	private static final int FIELD = 9;
 
+	private static final int METHOD = 10;
+
 	private static final int INTERFACE_METHOD = 11;
 
 	private static final int LDC = 0x12;
 
 	private static final int LDC_W = 0x13;
 
+	private static final int GOTO = 0xa7;
+
 	private static final int GETSTATIC = 0xb2;
 
 	private static final int INVOKEINTERFACE = 0xb9;
 
-	/** The longest sequence that is looked for has two instructions of three bytes. */
-	private static final int LOOK_AHEAD = 6;
+	/** Bytes of the operand of an instruction that is looked for. */
+	private static final int LOOK_AHEAD = 2;
 
 	private final Map<Integer, Constant> constants = new HashMap<>();
 
@@ -80,7 +95,7 @@ final class DeclaredTypes {
 			switch (tag) {
 				case UTF8 -> this.texts.put(index, in.readUTF());
 				case CLASS, STRING -> this.constants.put(index, new Constant(tag, in.readUnsignedShort(), 0));
-				case 3, 4, FIELD, 10, INTERFACE_METHOD, 12, 17, 18 ->
+				case 3, 4, FIELD, METHOD, INTERFACE_METHOD, 12, 17, 18 ->
 					this.constants.put(index, new Constant(tag, in.readUnsignedShort(), in.readUnsignedShort()));
 				case 5, 6 -> in.skipNBytes(Long.BYTES);
 				case 15 -> in.skipNBytes(3);
@@ -95,32 +110,88 @@ final class DeclaredTypes {
 
 	/** Returns the types with which a method may wait for a name: none if not known. */
 	static Set<Class<?>> of(BeanMethod method, String name) {
-		// Behind a proxy of an interface, only the class of the bean has the code.
-		return Stream.of(method.type(), method.method().getDeclaringClass())
-			.flatMap((type) -> FOUND.get(type).getOrDefault(name, Set.of()).stream())
+		List<Map<String, Set<Class<?>>>> found = BeanMethod.supertypes(method.type())
+			.filter((type) -> type.getClassLoader() != null)
+			.map(FOUND::get)
+			.toList();
+		if (found.contains(UNCERTAIN) || found.stream().noneMatch((types) -> types.containsKey(name))) {
+			return Set.of();
+		}
+		return found.stream()
+			.flatMap((types) -> Stream.of(name, ANY_NAME).flatMap((one) -> types.getOrDefault(one, Set.of()).stream()))
 			.collect(Collectors.toSet());
 	}
 
-	/** A call of {@link Steps} has the last name and class that were loaded before it. */
-	private Map<String, Set<Class<?>>> find(ClassLoader loader) throws ClassNotFoundException {
+	/**
+	 * A call has the last class that was loaded before it, and the name directly before
+	 * that.
+	 */
+	private Map<String, Set<Class<?>>> find(Class<?> own) throws ClassNotFoundException {
 		Map<String, Set<Class<?>>> found = new HashMap<>();
+		if (this.texts.values().stream().noneMatch((text) -> text.contains(Steps.class.descriptorString()))) {
+			return found;
+		}
+		Map<Integer, String> namesByEnd = new HashMap<>();
 		Map.Entry<String, String> loaded = null;
 		for (int at = 0; at < this.code.limit() - LOOK_AHEAD; at++) {
 			Constant name = operand(at, STRING);
-			String type = (name != null) ? classAt(at + ((unsigned(at) == LDC) ? 2 : 3)) : null;
-			Constant called = operand(at, INTERFACE_METHOD);
-			if (name != null && type != null) {
-				loaded = Map.entry(text(name), type);
+			String type = classAt(at);
+			Constant member = memberAt(at);
+			if (name != null && !isAlternative(at)) {
+				namesByEnd.put(at + ((unsigned(at) == LDC) ? 2 : 3), text(name));
 			}
-			else if (called != null && className(called.first()).equals(Steps.class.getName())) {
-				if (loaded != null && Set.of("await", "next").contains(memberName(called))) {
-					found.computeIfAbsent(loaded.getKey(), (first) -> new HashSet<>())
-						.add(Class.forName(loaded.getValue(), false, loader));
+			else if (type != null && (namesByEnd.containsKey(at) || !isOperand(at))) {
+				loaded = isAlternative(at) ? null : Map.entry(namesByEnd.getOrDefault(at, ANY_NAME), type);
+			}
+			else if (member != null) {
+				if (mayPassSteps(member, own) || (isWait(member) && loaded == null)) {
+					return UNCERTAIN;
 				}
-				loaded = null;
+				if (isWait(member) && loaded != null) {
+					found.computeIfAbsent(loaded.getKey(), (first) -> new HashSet<>())
+						.add(Class.forName(loaded.getValue(), false, own.getClassLoader()));
+				}
+				loaded = descriptor(member).contains(Class.class.descriptorString()) ? null : loaded;
 			}
 		}
 		return found;
+	}
+
+	/** The index of one of the first constants may look like an instruction. */
+	private boolean isOperand(int at) {
+		return at > 0 && unsigned(at - 1) == LDC;
+	}
+
+	/** A jump precedes the last value of a conditional expression. */
+	private boolean isAlternative(int at) {
+		return at >= 3 && unsigned(at - 3) == GOTO;
+	}
+
+	private boolean isWait(Constant member) {
+		return className(member.first()).equals(Steps.class.getName())
+				&& Set.of("await", "next").contains(memberName(member));
+	}
+
+	private boolean mayPassSteps(Constant member, Class<?> own) {
+		String owner = className(member.first());
+		return !owner.equals(Steps.class.getName()) && !owner.equals(own.getName())
+				&& (descriptor(member).contains(Steps.class.descriptorString())
+						|| FUNCTIONS.contains(memberName(member)));
+	}
+
+	/**
+	 * Returns the field or method that an instruction uses. Their opcodes follow each
+	 * other.
+	 */
+	private @Nullable Constant memberAt(int at) {
+		Constant used = (unsigned(at) >= GETSTATIC && unsigned(at) <= INVOKEINTERFACE)
+				? this.constants.get((int) this.code.getChar(at + 1)) : null;
+		return (used != null && used.tag() >= FIELD && used.tag() <= INTERFACE_METHOD) ? used : null;
+	}
+
+	private String descriptor(Constant member) {
+		Constant nameAndType = this.constants.get(member.second());
+		return (nameAndType != null) ? this.texts.getOrDefault(nameAndType.second(), "") : "";
 	}
 
 	/** The compiler writes {@code int.class} as {@code Integer.TYPE}. */
@@ -138,7 +209,7 @@ final class DeclaredTypes {
 	private @Nullable Constant operand(int at, int tag) {
 		Constant constant = switch (unsigned(at)) {
 			case LDC -> this.constants.get(unsigned(at + 1));
-			case LDC_W, GETSTATIC, INVOKEINTERFACE -> this.constants.get((int) this.code.getChar(at + 1));
+			case LDC_W, GETSTATIC -> this.constants.get((int) this.code.getChar(at + 1));
 			default -> null;
 		};
 		return (constant != null && constant.tag() == tag) ? constant : null;

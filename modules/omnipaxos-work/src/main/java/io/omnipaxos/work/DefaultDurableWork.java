@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
@@ -144,11 +145,28 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source {
 
 	@Override
 	public <R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type) {
+		beforeWait();
+		return this.results.of(id, type);
+	}
+
+	@Override
+	public <R> CompletableFuture<Optional<R>> progress(String id, String name, Class<R> type) {
+		Names.check(name);
+		return this.results.progress(id, name, type);
+	}
+
+	@Override
+	public <R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type, Predicate<? super R> wanted) {
+		Names.check(name);
+		beforeWait();
+		return this.results.awaitProgress(id, name, type, Objects.requireNonNull(wanted));
+	}
+
+	private void beforeWait() {
 		WorkTransactions transactions = this.setup.transactions;
 		if (transactions != null) {
 			transactions.beforeWait();
 		}
-		return this.results.of(id, type);
 	}
 
 	@Override

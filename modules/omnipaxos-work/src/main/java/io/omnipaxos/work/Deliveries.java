@@ -88,7 +88,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 			if (step == null && hasMessages(work, name)) {
 				throw new WorkRefusedException(OTHER_KIND.formatted(id, name, "next", "send"));
 			}
-			return new Target(id, work.key, work.method, step != null, verdict(work, name, json, reports.now()));
+			return new Target(id, work.roundKey(), work.method, step != null, verdict(work, name, json, reports.now()));
 		})
 			.thenComposeAsync(
 					(target) -> deliver(target, name, json,
@@ -126,7 +126,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 			return json.equals(step.text());
 		}
 		// The command that ends the wait is late after a restart.
-		boolean late = step != null && step.isWaiting() && step.end() <= now;
+		boolean late = step != null && (step.isAbandoned() || (step.isWaiting() && step.end() <= now));
 		return (late || work.cancelling) ? Boolean.FALSE : null;
 	}
 
@@ -160,7 +160,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls) {
 	/**
 	 * A work, as a value for it finds it.
 	 *
-	 * @param key differs if its id is used again
+	 * @param key differs if its id is used again, and for an answer in each round
 	 * @param reached whether the method has come to the name of the value
 	 * @param verdict result of the call, if that is known without a command
 	 */

@@ -81,7 +81,7 @@ record Diagnosis(Reports reports) {
 		if (step == null || generations == 0) {
 			return origin;
 		}
-		String child = Names.ofChild(origin.id(), step);
+		String child = table().work(origin.id()).childId(origin.id(), step);
 		String outcome = this.reports.find(child).map((work) -> work.outcome).orElse(null);
 		return latest(origin.id(), (one) -> one.step().equals(step))
 			.or(() -> latest(child, (one) -> one.step().equals(Work.METHOD) && one.explains(outcome))

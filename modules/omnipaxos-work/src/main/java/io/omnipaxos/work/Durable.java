@@ -52,6 +52,21 @@ public @interface Durable {
 	int perSecond() default 0;
 
 	/**
+	 * How many workflows of this method with the same {@link #key} are in progress at the
+	 * same time in the whole cluster, or zero for any number. The others begin in the
+	 * order of their starts. A workflow keeps its place while it waits, until it ends,
+	 * fails or {@linkplain Steps#restart restarts}.
+	 */
+	int perKey() default 0;
+
+	/**
+	 * The component of the argument that is the key for {@link #perKey}, by its name in
+	 * JSON: {@code "customer"}, or {@code "customer.id"} for a nested one. By default,
+	 * the whole argument is the key.
+	 */
+	String key() default "";
+
+	/**
 	 * Exceptions after which a workflow undoes itself, as a saga does. If the method
 	 * throws one of these, a subclass, or an exception that is caused by one, the
 	 * workflow is {@linkplain DurableWork#cancel cancelled}: its {@link Steps#onCancel}

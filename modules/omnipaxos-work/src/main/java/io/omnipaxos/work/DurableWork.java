@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.work.WorkStatus.State;
@@ -55,7 +56,8 @@ public interface DurableWork {
 	 * @return future of whether the workflow has this answer, which a repetition gets
 	 * also after the workflow has ended. It is false if it has another one, no longer
 	 * waits, or waits for another type. An early answer is only checked if the class of
-	 * the method has the call, with a constant name and class
+	 * the method has the call, with a constant name and class, and passes its steps to no
+	 * other class
 	 */
 	CompletableFuture<Boolean> answer(String id, String name, Object value);
 
@@ -84,6 +86,36 @@ public interface DurableWork {
 	 * {@link OutcomeUnknownException}: ask another node then
 	 */
 	<R extends @Nullable Object> CompletableFuture<R> result(String id, Class<R> type);
+
+	/**
+	 * Returns the value that a workflow has {@linkplain Steps#publish published} last
+	 * under a name, also after its end.
+	 * @return future of the value, or of nothing if there is none yet
+	 */
+	default <R> CompletableFuture<Optional<R>> progress(String id, String name, Class<R> type) {
+		throw unsupported();
+	}
+
+	/**
+	 * Waits until a workflow has published
+	 * {@linkplain #awaitProgress(String, String, Class, Predicate) any value} under a
+	 * name.
+	 */
+	default <R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type) {
+		return awaitProgress(id, name, type, (any) -> true);
+	}
+
+	/**
+	 * Waits until the value that a workflow has {@linkplain Steps#publish published}
+	 * under a name meets a condition.
+	 * @param wanted should also accept later values, because it may not see one that is
+	 * soon replaced
+	 * @return future of the value. It fails with a {@link WorkFailedException} if the
+	 * workflow ends or fails without it, and otherwise as that of {@link #result} does
+	 */
+	default <R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type, Predicate<? super R> wanted) {
+		throw unsupported();
+	}
 
 	/**
 	 * Retries a workflow that failed or has a failed branch, with all its failed steps,

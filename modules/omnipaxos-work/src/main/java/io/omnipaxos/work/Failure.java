@@ -1,8 +1,10 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +46,13 @@ record Failure(String reason, List<String> classes) {
 			}
 		}
 		return new Failure(reason, classes.stream().distinct().toList());
+	}
+
+	/**
+	 * Every node stores this text for a deadline that has passed, so it must not change.
+	 */
+	static Failure ofDeadline(Duration limit) {
+		return of(new TimeoutException("The deadline of %s has passed".formatted(limit)));
 	}
 
 	/** Returns an exception, and after it its causes. */

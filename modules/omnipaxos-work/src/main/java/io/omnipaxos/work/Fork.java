@@ -7,17 +7,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.stream.IntStream;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Unwind.Why;
 import org.jspecify.annotations.Nullable;
 
-/** One call of {@link Steps#all}. Its branches begin in the order of their elements. */
+/** The branches of {@link Steps#all}, or of a {@link Race}. They begin in their order. */
 final class Fork {
 
 	private final Journal journal;
@@ -42,6 +44,9 @@ final class Fork {
 	 */
 	private final List<Setting> unused;
 
+	/** Its branches get threads although this node has its limit of them. */
+	private boolean urgent;
+
 	Fork(Journal journal, Options options) {
 		this.journal = journal;
 		this.parent = journal.current("steps.all");
@@ -65,6 +70,12 @@ final class Fork {
 		}
 	}
 
+	/** A time limit is needed most when steps that hang have taken all threads. */
+	void makeUrgent() {
+		this.urgent = true;
+	}
+
+	/** Runs a branch for each element, and returns all results. */
 	<E, R extends @Nullable Object> List<R> run(Collection<E> elements, Function<? super E, ? extends R> work) {
 		List<CompletableFuture<R>> results = new ArrayList<>();
 		Map<String, Integer> seen = new HashMap<>();
@@ -72,42 +83,61 @@ final class Fork {
 			// The order of other collections may differ between JVMs.
 			String key = (elements instanceof List) ? "" : String.valueOf(element);
 			Branch branch = new Branch(Way.place(this.parent.last, seen.merge(key, 1, Integer::sum) + " " + key), this);
-			CompletableFuture<R> result = new CompletableFuture<>();
-			results.add(result);
-			this.tasks.add(new Task(branch, () -> result.completeAsync(() -> work.apply(element), Runnable::run)));
+			results.add(this.<R>add(branch, () -> work.apply(element)));
 		}
-		this.parent.last = Way.place(this.parent.last, "end");
 		runAll();
-		Unwind left = this.tasks.stream()
+		if (left() != null) {
+			throw leave((thrown) -> true);
+		}
+		return join(results);
+	}
+
+	/** Adds a branch, and returns the future of its result. */
+	<R extends @Nullable Object> CompletableFuture<R> add(Branch branch, Supplier<R> work) {
+		CompletableFuture<R> result = new CompletableFuture<>();
+		this.tasks.add(new Task(branch, result, () -> result.completeAsync(() -> {
+			R value = work.get();
+			this.journal.progress.storeIfCurrent(branch);
+			return value;
+		}, Runnable::run)));
+		return result;
+	}
+
+	/** Returns the most important reason why a branch was left, if any was. */
+	@Nullable Unwind left() {
+		return this.tasks.stream()
 			.map((task) -> task.branch().left)
 			.filter(Objects::nonNull)
 			.min(Comparator.comparing(Unwind::why))
 			.orElse(null);
-		if (left == null) {
-			return join(results);
-		}
-		Unwind leaving = this.parent.leave(left.why(), String.valueOf(left.getMessage()));
-		if (left.why() == Why.PAUSED) {
-			throwFailure(results);
-		}
-		throw leaving;
 	}
 
 	/**
-	 * Throws the exception of a branch already while others wait, to see whether the
-	 * method fails with it. A method that catches it is left at its next step.
+	 * Leaves the caller as its branches were {@link #left}. It throws the exception of a
+	 * branch already while others wait, to see whether the method fails with it. A method
+	 * that catches it is left at its next step.
+	 * @param fatal selects the exceptions that the caller would get
 	 */
-	private <R extends @Nullable Object> void throwFailure(List<CompletableFuture<R>> results) {
-		List<CompletableFuture<R>> failed = IntStream.range(0, results.size())
-			.filter((index) -> this.tasks.get(index).branch().hasFailedIfThrown())
-			.mapToObj(results::get)
-			.filter(CompletableFuture::isCompletedExceptionally)
-			.toList();
-		this.parent.failing = !failed.isEmpty();
-		join(failed);
+	Unwind leave(Predicate<Throwable> fatal) {
+		Unwind left = Objects.requireNonNull(left());
+		Unwind leaving = this.parent.leave(left.why(), String.valueOf(left.getMessage()));
+		if (left.why() == Why.PAUSED) {
+			List<Throwable> failures = this.tasks.stream()
+				.filter((task) -> task.branch().hasFailedIfThrown())
+				.flatMap((task) -> thrownBy(task.result()).stream())
+				.filter(fatal)
+				.toList();
+			this.parent.failing = !failures.isEmpty();
+			throwAny(failures);
+		}
+		return leaving;
 	}
 
-	private void runAll() {
+	/** Runs the branches until each has ended or was left. */
+	void runAll() {
+		this.parent.last = Way.place(this.parent.last, "end");
+		this.parent.note(new Trail.Forked(this.tasks.stream().map((task) -> task.branch().trail).toList(),
+				this.places < this.tasks.size()));
 		List<CompletableFuture<Void>> started = new ArrayList<>();
 		for (Task task = next(null); task != null; task = next(null)) {
 			CompletableFuture<Void> thread = startThread(task);
@@ -130,7 +160,7 @@ final class Fork {
 		this.threads.incrementAndGet();
 		this.journal.waiting.threadBegins();
 		CompletableFuture<Void> thread = this.journal.host.setup().threads.startBranch(this.journal.branchThreads,
-				() -> {
+				this.urgent, () -> {
 					try {
 						runFrom(first, true);
 					}
@@ -157,7 +187,7 @@ final class Fork {
 			this.journal.waiting.branchBegins();
 			this.journal.use(task.branch());
 			task.work().run();
-			if (task.branch().left != null) {
+			if (task.branch().left != null && !task.branch().wasLeft(Why.LOST)) {
 				this.journal.waiting.branchWasLeft();
 			}
 		}
@@ -165,7 +195,7 @@ final class Fork {
 
 	/** A cancelled run has to come to all branches, to find what is to be undone. */
 	private synchronized @Nullable Task next(@Nullable Branch ended) {
-		if (ended != null && (ended.left == null || ended.left.why() != Why.PAUSED || this.journal.isCancelling())) {
+		if (ended != null && !ended.wasLeft(Why.LOST) && (!ended.wasLeft(Why.PAUSED) || this.journal.isCancelling())) {
 			this.places++;
 		}
 		if (this.places == 0 || this.begun == this.tasks.size()) {
@@ -175,24 +205,31 @@ final class Fork {
 		return this.tasks.get(this.begun++);
 	}
 
-	private static <R extends @Nullable Object> List<R> join(List<CompletableFuture<R>> results) {
-		try {
-			return results.stream().map(CompletableFuture::join).toList();
-		}
-		catch (CompletionException ex) {
-			if (ex.getCause() instanceof RuntimeException thrown) {
-				results.stream()
-					.map((other) -> other.handle((result, failure) -> (failure != null) ? failure.getCause() : null)
-						.join())
-					.filter((other) -> other != null && !other.equals(thrown))
-					.forEach(thrown::addSuppressed);
-				throw thrown;
-			}
-			throw ex;
-		}
+	/** Returns the results of branches that have ended, or throws their exceptions. */
+	static <R extends @Nullable Object> List<R> join(List<CompletableFuture<R>> results) {
+		throwAny(results.stream().flatMap((result) -> thrownBy(result).stream()).toList());
+		return results.stream().map(CompletableFuture::join).toList();
 	}
 
-	private record Task(Branch branch, Runnable work) {
+	static Optional<Throwable> thrownBy(CompletableFuture<?> result) {
+		return result
+			.handle((value, failure) -> Optional.ofNullable(failure)
+				.map((wrapper) -> Objects.requireNonNullElse(wrapper.getCause(), wrapper)))
+			.getNow(Optional.empty());
+	}
+
+	private static void throwAny(List<Throwable> failures) {
+		if (failures.isEmpty()) {
+			return;
+		}
+		if (failures.get(0) instanceof RuntimeException thrown) {
+			failures.stream().filter((other) -> !other.equals(thrown)).forEach(thrown::addSuppressed);
+			throw thrown;
+		}
+		throw new CompletionException(failures.get(0));
+	}
+
+	private record Task(Branch branch, CompletableFuture<?> result, Runnable work) {
 	}
 
 }

@@ -11,8 +11,8 @@ import java.util.Set;
 import io.omnipaxos.node.state.Applied;
 
 /**
- * The limits of a method, and the works that wait for them. No clock decides about the
- * rate: each admission counts until a command that is scheduled a second later.
+ * The limits of a method or a key, and the works that wait for them. No clock decides
+ * about the rate: each admission counts until a command that is scheduled a second later.
  */
 final class Gate {
 
@@ -25,7 +25,7 @@ final class Gate {
 	/** Admissions in the last second. */
 	int recent;
 
-	/** Works that were admitted, and have neither ended nor paused since. */
+	/** Works that were admitted, and have not left since. */
 	final Set<String> running = new HashSet<>();
 
 	final Set<String> queue = new LinkedHashSet<>();

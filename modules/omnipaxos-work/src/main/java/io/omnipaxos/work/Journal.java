@@ -1,12 +1,15 @@
 package io.omnipaxos.work;
 
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.wire.ForeignText;
@@ -54,6 +57,11 @@ final class Journal {
 
 	final OptionCheck options = new OptionCheck();
 
+	final Progress progress = new Progress(this);
+
+	/** The steps of the branches that have lost a {@link Race}. */
+	final Set<String> lostSteps = ConcurrentHashMap.newKeySet();
+
 	/** The steps that are running. */
 	final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
 
@@ -65,6 +73,12 @@ final class Journal {
 
 	/** The steps of the method are over, and those for a cancelled work run. */
 	volatile boolean undoing;
+
+	/** The next run is to follow at once. */
+	volatile boolean again;
+
+	/** The argument with which the method restarts, as JSON. */
+	volatile @Nullable String nextArgument;
 
 	/** One for each run, as a method may call the steps of another one by mistake. */
 	@SuppressWarnings("ThreadLocalUsage")
@@ -91,6 +105,11 @@ final class Journal {
 	/** Returns whether the method is to be left, so that its work can be undone. */
 	boolean isCancelling() {
 		return this.cancelled.isDone() && !this.undoing;
+	}
+
+	/** Returns whether a branch runs a compensation. */
+	boolean isUndoing(Branch current) {
+		return this.undoing || current.undoing;
 	}
 
 	Values values() {
@@ -122,9 +141,10 @@ final class Journal {
 
 	/** The method has come to a step. Returns what is stored of it. */
 	@Nullable Step enter(Branch current, String name, Kind kind) {
-		if (!this.undoing) {
+		if (!isUndoing(current)) {
 			current.check(this.names.add(name, kind));
 		}
+		current.note(new Trail.Visited(name, kind));
 		Step known = known(current, name, kind);
 		this.way.visit(name);
 		return known;
@@ -132,6 +152,10 @@ final class Journal {
 
 	@Nullable Step known(Branch current, String name, Kind kind) {
 		Step known = this.work.steps().get(name);
+		if (known != null && known.isAbandoned()) {
+			// A loser is left before it can begin the step. Another release may need it.
+			return null;
+		}
 		if (known != null && known.isUnplacedAnswer() && kind != Kind.ANSWER) {
 			// The answer was given under the name of a step, and the method never waited
 			// for it.
@@ -147,13 +171,15 @@ final class Journal {
 	/** Leaves the method if the next step must not begin, or is not the right one. */
 	void begin(Branch current, String name, @Nullable String after, @Nullable Step known) {
 		checkTurn(current);
-		if (known == null && !this.undoing) {
+		if (known == null && !isUndoing(current)) {
 			current.check(this.way.check(after, name, current.fork == null));
 			current.check((this.names.count() > Limits.DEFAULT.steps()) ? Limits.DEFAULT.tooManySteps() : null);
 		}
+		this.progress.beforeStep(current);
 	}
 
 	void checkTurn(Branch current) {
+		current.checkRace();
 		if (isCancelling()) {
 			throw current.leave(Why.CANCELLED, "the workflow was cancelled");
 		}
@@ -231,12 +257,18 @@ final class Journal {
 
 	/** Returns a step that a command of this run has changed. */
 	@Nullable Step reload(Branch current, String name) {
-		Step step = ask(current, () -> this.host.<@Nullable Step>read((table) -> {
+		reload(current, List.of(name));
+		return this.work.steps().get(name);
+	}
+
+	void reload(Branch current, List<String> changed) {
+		Map<String, Step> stored = ask(current, () -> this.host.<Map<String, Step>>read((table) -> {
 			Work own = table.work(this.work.id(), this.turn);
-			return (own != null) ? own.steps.get(name) : null;
+			return (own != null) ? changed.stream()
+				.filter(own.steps::containsKey)
+				.collect(Collectors.toMap((name) -> name, own::step)) : Map.of();
 		}));
-		this.work.steps().compute(name, (same, before) -> step);
-		return step;
+		changed.forEach((name) -> this.work.steps().compute(name, (same, before) -> stored.get(name)));
 	}
 
 	private static <R extends @Nullable Object> R ask(Branch current, Supplier<R> question) {
@@ -255,6 +287,22 @@ final class Journal {
 		}
 		if (next == Next.CANCEL) {
 			cancel();
+		}
+	}
+
+	/** Leaves the method, to run it again with the steps as they are stored now. */
+	Unwind runAgain(Branch current) {
+		this.again = true;
+		return current.leave(Why.PAUSED, "the method runs again. Don't catch this");
+	}
+
+	/**
+	 * Has the method wait while a node would stop at the commands of a feature. A run
+	 * that can store nothing only passes its stored steps, and need not wait.
+	 */
+	void requireUpgrade(Branch current, String feature) {
+		if (!isCancelling() && !current.hasLost() && !this.host.setup().upgrade.allowsNewCommands()) {
+			throw postpone(current, null, Upgrade.PENDING.formatted(feature));
 		}
 	}
 
@@ -277,6 +325,11 @@ final class Journal {
 	 * @param answer name of the answer that it can't read, or {@code null}
 	 */
 	Unwind postpone(Branch current, @Nullable String answer, String reason) {
+		if (answer != null) {
+			// A value of the wrong type must not keep a race from ending.
+			current.checkRace();
+		}
+		this.progress.discard();
 		if (isCancelling()) {
 			logger.warn("The workflow '{}' is cancelled without what comes after this: {}", this.work.label(),
 					ForeignText.of(reason));

@@ -44,6 +44,15 @@ final class Names {
 	/** What {@link Steps#added} has returned for each name. */
 	private final Map<String, Boolean> decisions = new HashMap<>();
 
+	private boolean hasDeadline;
+
+	/** Notes a deadline, and returns what is wrong with that, or {@code null}. */
+	synchronized @Nullable String addDeadline() {
+		boolean second = this.hasDeadline;
+		this.hasDeadline = true;
+		return second ? "steps.deadline was called twice. To limit a part of the method, use steps.within" : null;
+	}
+
 	synchronized @Nullable Boolean decision(String change) {
 		return this.decisions.get(change);
 	}
@@ -109,6 +118,21 @@ final class Names {
 				: UUID.nameUUIDFromBytes(parent.getBytes(StandardCharsets.UTF_8)) + "/" + step;
 	}
 
+	/** Returns what stands for the id or the key of a work after so many restarts. */
+	static String ofRound(String name, int round) {
+		return (round == 0) ? name : name + "#" + round;
+	}
+
+	/** Returns the name of the {@link Step#winner} of a race. */
+	static String ofWinner(String race) {
+		return internal("first " + race);
+	}
+
+	/** Returns the name of the scheduled command that cancels a work at its deadline. */
+	static String ofDeadline(String key) {
+		return internal("deadline " + key);
+	}
+
 	/** Returns the name of the {@link Step#timer} for an answer. */
 	static String ofTimer(String answer) {
 		return internal("limit " + answer);
@@ -135,6 +159,10 @@ final class Names {
 
 	static boolean isInternal(String name) {
 		return name.startsWith(INTERNAL);
+	}
+
+	synchronized boolean hasCompensations() {
+		return !this.compensations.isEmpty();
 	}
 
 	synchronized int count() {
@@ -183,12 +211,18 @@ final class Names {
 			.formatted(step, call);
 	}
 
+	static String inBranch(String call) {
+		return "%s can't be called in a branch. Call it outside of steps.all, steps.first and steps.within"
+			.formatted(call);
+	}
+
 	static String addedInBranch(String name) {
-		return "steps.added(\"%s\") was first called in a branch. Call it before steps.all".formatted(name);
+		return "steps.added(\"%s\") was first called in a branch. Call it before steps.all, first or within"
+			.formatted(name);
 	}
 
 	/** A step for a cancelled work. */
-	record Compensation(String name, Options options, StepAction step) {
+	record Compensation(String name, Options options, StepAction step) implements Trail.Mark {
 	}
 
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class OptionCheck {
 
 	private static final String FOR_STEPS = "steps.%s(...) has no effect on %s, because it only applies to run and onCancel."
-			+ " Set it on the steps that it is meant for. To limit a wait, pass the time to await or next";
+			+ " Set it on the steps that it is meant for. To limit a wait or a child, use steps.within";
 
 	private static final String FOR_BRANCHES = "steps.%s(...) has no effect on '%s', because it only applies to steps.all."
 			+ " To limit the workflows of a method, set it in @Durable";

@@ -147,6 +147,10 @@ record Reports(WorkTable table, long now) {
 			return "no node has the method %s. If it was renamed, add @Durable(name = \"%1$s\") to it"
 				.formatted(work.method);
 		}
+		Set<String> holders = this.table.keyLimits.holders(id, work);
+		if (!holders.isEmpty()) {
+			return "waits for its turn, because these workflows have the same key: %.2000s".formatted(holders);
+		}
 		if (gate != null && gate.queue.contains(id)) {
 			return "waits for its turn, because the method has a limit";
 		}
@@ -227,6 +231,7 @@ record Reports(WorkTable table, long now) {
 		State state = switch (step.phase()) {
 			case DONE -> State.DONE;
 			case FAILED -> State.FAILED;
+			case ABANDONED -> State.CANCELLED;
 			case WAITING, DUE -> work.hasEnded() ? State.CANCELLED
 					: (step.isRunning() && work.state == State.RUNNING) ? State.RUNNING : State.WAITING;
 		};

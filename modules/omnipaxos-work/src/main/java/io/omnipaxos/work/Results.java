@@ -6,13 +6,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
-/** The callers on this node that wait for the ends of works. Thread-safe. */
+/**
+ * The callers on this node that wait for the results or the progress of works.
+ * Thread-safe.
+ */
 final class Results {
 
 	private final Setup setup;
@@ -33,11 +38,52 @@ final class Results {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	<R extends @Nullable Object> CompletableFuture<R> of(String id, Class<R> type) {
 		CompletableFuture<R> result = new CompletableFuture<>();
-		Runnable look = () -> this.calls.after(id, () -> find(id)).thenAccept((found) -> {
+		watch(id, result, () -> find(id).thenAccept((found) -> {
 			if (found.isFinal() || !this.open) {
 				result.completeAsync(() -> Values.<R>cast(read(id, found, type)), this.setup.threads.callbacks());
 			}
-		}).exceptionally((failure) -> {
+		}));
+		return result;
+	}
+
+	<R> CompletableFuture<Optional<R>> progress(String id, String name, Class<R> type) {
+		return this.calls.forCaller(this.calls.after(id, () -> published(id, name)))
+			.thenApply((found) -> found.value(this.setup.values, type));
+	}
+
+	<R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type, Predicate<? super R> wanted) {
+		CompletableFuture<R> result = new CompletableFuture<>();
+		watch(id, result,
+				() -> published(id, name).thenAcceptAsync(
+						(found) -> found.value(this.setup.values, type)
+							.filter(wanted)
+							.ifPresentOrElse(result::complete, () -> checkStillExpected(id, name, found.outcome())),
+						this.setup.threads.callbacks()));
+		return result;
+	}
+
+	private CompletableFuture<Published> published(String id, String name) {
+		return CompletableFuture.completedFuture(id)
+			.thenCompose((same) -> this.calls
+				.read((reports) -> new Published(Outcome.of(reports.work(id)), reports.work(id).progress().get(name))));
+	}
+
+	private void checkStillExpected(String id, String name, Outcome outcome) {
+		if (outcome.isFinal()) {
+			throw new WorkFailedException("The workflow '%s' has not published the expected '%s': %s".formatted(id,
+					name, (outcome.state() == State.DONE) ? "it is done"
+							: Failure.parse(String.valueOf(outcome.text())).reason()));
+		}
+		if (!this.open) {
+			throw new OutcomeUnknownException(
+					"This node stops running workflows. Ask another one for the progress of '%s'".formatted(id));
+		}
+	}
+
+	/** Checks a work now and whenever it changes, until a result has completed. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void watch(String id, CompletableFuture<?> result, Supplier<CompletableFuture<Void>> check) {
+		Runnable look = () -> this.calls.after(id, check).exceptionally((failure) -> {
 			this.setup.threads.callbacks().execute(() -> result.completeExceptionally(failure));
 			return null;
 		});
@@ -50,7 +96,6 @@ final class Results {
 		result.whenComplete((value, failure) -> this.looks.computeIfPresent(id,
 				(any, present) -> (present.remove(look) && present.isEmpty()) ? null : present));
 		look.run();
-		return result;
 	}
 
 	/**
@@ -82,8 +127,8 @@ final class Results {
 		return this.setup.values.read(exact, outcome.text());
 	}
 
-	/** Has those look again that wait for the end of a work, or of any. */
-	void ended(@Nullable String id) {
+	/** Has those look again that wait for a work, or for any. */
+	void changed(@Nullable String id) {
 		((id != null) ? Stream.ofNullable(this.looks.get(id)) : this.looks.values().stream()).flatMap(Set::stream)
 			.forEach(Runnable::run);
 	}
@@ -96,7 +141,7 @@ final class Results {
 	/** Notices the ends of works, or ends the calls that wait for them. */
 	void open(boolean open) {
 		this.open = open;
-		ended(null);
+		changed(null);
 	}
 
 	/** How a work has ended, if it has. */
@@ -108,6 +153,15 @@ final class Results {
 
 		boolean isFinal() {
 			return this.state == State.FAILED || this.state == State.DONE || this.state == State.CANCELLED;
+		}
+
+	}
+
+	/** What a work has published under a name, if anything. */
+	private record Published(Outcome outcome, @Nullable String json) {
+
+		<R> Optional<R> value(Values values, Class<R> type) {
+			return Optional.ofNullable(values.read(type, this.json)).map(Values::<R>cast);
 		}
 
 	}

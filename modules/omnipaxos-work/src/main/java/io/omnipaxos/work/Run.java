@@ -3,6 +3,7 @@ package io.omnipaxos.work;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import io.omnipaxos.node.wire.ForeignText;
@@ -28,7 +29,7 @@ final class Run {
 	private static final Logger logger = LoggerFactory.getLogger(Run.class);
 
 	/** So many names of steps fit into one entry. */
-	private static final int IN_ONE_ENTRY = 20;
+	static final int IN_ONE_ENTRY = 20;
 
 	private final Journal journal;
 
@@ -79,12 +80,16 @@ final class Run {
 		String result = null;
 		try {
 			this.journal.countStart(main, Work.METHOD);
+			awaitKeyLimit(main);
 			Object argument = this.journal.read(main, method.argumentType(), this.work.argument());
 			Object returned = method.call(argument, new RunSteps(this.journal, Options.DEFAULT));
 			result = this.journal.values().write(method.resultType(), returned);
 		}
 		catch (Throwable ex) {
 			failure = ex;
+		}
+		if (main.left == null || main.wasLeft(Why.PAUSED) || main.wasLeft(Why.RESTARTED)) {
+			this.journal.progress.store(main);
 		}
 		if (main.left != null && !(main.failing && failure != null)) {
 			throw main.left;
@@ -93,9 +98,21 @@ final class Run {
 		return (failure != null) ? failed(main, failure) : returned(main, result);
 	}
 
+	/** No work begins before the cluster knows the limit for its key. */
+	private void awaitKeyLimit(Branch main) {
+		boolean pending = !this.host.setup().keysLimited && !this.work.keyed()
+				&& this.journal.method.keyLimit().most() > 0;
+		if (pending && !this.journal.way.isPassed()) {
+			throw this.journal.postpone(main, null, Upgrade.PENDING.formatted("@Durable(perKey)"));
+		}
+	}
+
 	private Next returned(Branch main, @Nullable String result) {
 		main.check(this.journal.way.checkEnd());
 		Next next = end(State.DONE, result);
+		if (next == Next.CANCEL) {
+			return next;
+		}
 		this.journal.way.logRemoved();
 		Set<String> ignored = this.journal.options.ignored();
 		if (!ignored.isEmpty()) {
@@ -129,7 +146,6 @@ final class Run {
 		if (this.host.tell(new Undo(this.journal.storing(Names.CAUSE_OF_UNDO, cause))) == Next.STOP) {
 			return Next.STOP;
 		}
-		this.work.steps().put(Names.CAUSE_OF_UNDO, cause);
 		this.host.tell(new Cancel(this.work.id()));
 		this.journal.cancel();
 		return Next.CANCEL;
@@ -162,6 +178,7 @@ final class Run {
 			.stream()
 			.filter((step) -> step.getValue().phase() == Phase.FAILED && !this.journal.undoing)
 			.map(Map.Entry::getKey)
+			.filter((name) -> !this.journal.lostSteps.contains(name))
 			.toList();
 	}
 
@@ -207,6 +224,10 @@ final class Run {
 			logger.debug("The workflow '{}' continues on another node", this.work.label());
 			return Next.STOP;
 		}
+		if (leave.why() == Why.RESTARTED) {
+			return tellUnlessCancelled(new RunCommand.Restart(this.work.id(), this.journal.turn,
+					Objects.requireNonNull(this.journal.nextArgument)));
+		}
 		if (leave.why() == Why.FAILED) {
 			Next next = fail(leave.getMessage(), failedSteps());
 			logger.warn("The workflow '{}' failed: {}", this.work.label(), ForeignText.of(leave.getMessage()));
@@ -227,8 +248,8 @@ final class Run {
 	}
 
 	private Next pause() {
-		return tellUnlessCancelled(
-				new Pause(this.work.id(), this.journal.turn, this.host.isClosing(), this.journal.undoing));
+		return tellUnlessCancelled(new Pause(this.work.id(), this.journal.turn,
+				this.host.isClosing() || this.journal.again, this.journal.undoing));
 	}
 
 	/**
@@ -258,8 +279,12 @@ final class Run {
 		}
 	}
 
+	/** A deadline may have stored the cause during this run. */
 	private String reasonOfUndo() {
-		Step cause = this.work.steps().get(Names.CAUSE_OF_UNDO);
+		Step cause = this.host.<@Nullable Step>readLocal((table) -> {
+			Work own = table.work(this.work.id(), this.journal.turn);
+			return (own != null) ? own.steps.get(Names.CAUSE_OF_UNDO) : null;
+		});
 		if (cause == null) {
 			return "it was cancelled";
 		}

@@ -1,7 +1,10 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
@@ -85,7 +88,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 				return Next.STOP;
 			}
 			Step known = work.steps.get(this.step.name());
-			if (!work.cancelling && (known == null || known.kind() != Kind.CHILD)) {
+			if (!work.cancelling && (known == null || known.kind() != Kind.CHILD || known.isAbandoned())) {
 				start(table, work, new Parent(this.step.id(), work.key, this.step.name()), at);
 			}
 			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
@@ -193,6 +196,104 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 			table.force(work, this.step.name(), this.step.step().at(at.time().toEpochMilli()));
 			table.stepEnded(this.step.id(), work, this.step.name());
 			return Next.CANCEL;
+		}
+
+	}
+
+	/**
+	 * Ends the steps at which the losers of a {@link Race} have stopped, whether or not
+	 * they have begun.
+	 */
+	record Abandon(String id, long turn, Map<String, Kind> steps) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			new TreeMap<>(this.steps).forEach((name, kind) -> abandon(table, work, name, kind, at));
+			table.schedule(this.id, work, at);
+			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
+		}
+
+		private void abandon(WorkTable table, Work work, String name, Kind kind, Applied at) {
+			Step step = work.steps.getOrDefault(name, Step.waiting(kind, null, null));
+			if (step.hasMessage()) {
+				Message message = new Message(Names.ofMessage(name), String.valueOf(step.text()));
+				work.openInbox().add(0, message);
+				table.grow(work, message.length());
+			}
+			String child = work.childId(this.id, name);
+			if (work.children().contains(child)) {
+				Children.cancel(table, child, at);
+			}
+			if (step.kind() != Kind.CHILD || !step.hasEnded()) {
+				table.force(work, name,
+						new Step(kind, Phase.ABANDONED, null, null, step.attempts(), at.time().toEpochMilli(), 0));
+			}
+			table.stepEnded(this.id, work, name);
+		}
+
+	}
+
+	/** Has a work cancelled after some time, unless it has a deadline. */
+	record SetDeadline(String id, long turn, long millis) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			if (work.deadline == null) {
+				work.deadline = at.time().toEpochMilli() + this.millis;
+				at.later(Names.ofDeadline(work.key), Duration.ofMillis(this.millis),
+						new TimerCommand.TimeOut(this.id, this.millis));
+			}
+			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
+		}
+
+	}
+
+	/** Replaces the value that a work has published under a name. */
+	record Publish(String id, long turn, String name, String json) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			String previous = work.progress().get(this.name);
+			int growth = this.json.length() + ((previous != null) ? -previous.length() : this.name.length());
+			table.check(work.length + growth);
+			if (work.progress == null) {
+				work.progress = new TreeMap<>();
+			}
+			work.progress.put(this.name, this.json);
+			table.grow(work, growth);
+			at.publish(new WorkEvent.Published(this.id));
+			return work.cancelling ? Next.CANCEL : Next.CONTINUE;
+		}
+
+	}
+
+	/** A work begins its next round. */
+	record Restart(String id, long turn, String argument) implements RunCommand<Next> {
+
+		@Override
+		public Next applyTo(WorkTable table, Applied at) {
+			Work work = table.work(this.id, this.turn);
+			if (work == null) {
+				return Next.STOP;
+			}
+			if (work.cancelling) {
+				return Next.CANCEL;
+			}
+			table.check(this.argument);
+			table.restart(this.id, work, this.argument, at);
+			return Next.STOP;
 		}
 
 	}

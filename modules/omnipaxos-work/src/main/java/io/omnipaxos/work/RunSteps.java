@@ -1,15 +1,19 @@
 package io.omnipaxos.work;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.omnipaxos.work.Names.Compensation;
 import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Step.Kind;
+import io.omnipaxos.work.Unwind.Why;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
@@ -80,6 +84,12 @@ record RunSteps(Journal journal, Options options) implements Steps {
 	}
 
 	@Override
+	public void sleepUntil(String name, Instant time) {
+		Instant now = Instant.ofEpochMilli(this.journal.host.setup().clock.millis());
+		sleep(name, time.isAfter(now) ? Duration.between(now, time) : Duration.ZERO);
+	}
+
+	@Override
 	public <R> R await(String name, Class<R> type) {
 		return (R) Optional.ofNullable(waits(name, Kind.ANSWER).answer(name, type, null)).orElseThrow();
 	}
@@ -135,7 +145,7 @@ record RunSteps(Journal journal, Options options) implements Steps {
 			.toList();
 		String wrong = this.journal.options.step(name, kind == Kind.RUN, this.options, ofAll);
 		boolean begun = this.journal.work.steps().containsKey((kind == Kind.MESSAGE) ? Names.ofReceipt(name, 1) : name);
-		current.check((begun || this.journal.undoing) ? null : wrong);
+		current.check((begun || this.journal.isUndoing(current)) ? null : wrong);
 	}
 
 	@Override
@@ -145,11 +155,61 @@ record RunSteps(Journal journal, Options options) implements Steps {
 	}
 
 	@Override
+	public <E, R extends @Nullable Object> R first(String name, List<E> elements,
+			Function<? super E, ? extends R> branch) {
+		check(name, Kind.SLEEP);
+		return Race.<E, R>first(this.journal, name, elements, branch);
+	}
+
+	@Override
+	public <R extends @Nullable Object> R within(String name, Duration limit, Supplier<? extends R> branch) {
+		check(name, Kind.SLEEP);
+		return Race.<R>within(this.journal, name, limit, branch);
+	}
+
+	@Override
+	public void deadline(Duration limit) {
+		Waits.check(Objects.requireNonNull(limit, "limit"));
+		Branch main = outsideOfBranches("steps.deadline");
+		main.check(this.journal.names.addDeadline());
+		if (!this.journal.work.hasDeadline() && !this.journal.isCancelling()) {
+			this.journal.requireUpgrade(main, "steps.deadline");
+			this.journal.tell(main, new RunCommand.SetDeadline(id(), this.journal.turn, limit.toMillis()));
+		}
+	}
+
+	@Override
+	public void publish(String name, Object value) {
+		check(name, Kind.SLEEP);
+		this.journal.progress.publish(name, value);
+	}
+
+	@Override
+	@SuppressWarnings("TypeParameterUnusedInFormals")
+	public <R> R restart(Object argument) {
+		Branch main = outsideOfBranches("steps.restart");
+		String json = this.journal.method.argument(this.journal.values(), argument);
+		main.check(this.journal.misuse);
+		main.check(this.journal.way.checkEnd());
+		this.journal.requireUpgrade(main, "steps.restart");
+		this.journal.nextArgument = json;
+		throw main.leave(Why.RESTARTED, "the method begins again. Don't catch this");
+	}
+
+	private Branch outsideOfBranches(String call) {
+		check(call, Kind.SLEEP);
+		Branch current = this.journal.current(call);
+		current.check((current.fork != null) ? Names.inBranch(call) : null);
+		return current;
+	}
+
+	@Override
 	public void onCancel(String name, StepAction step) {
 		this.journal.options.step(name, true, this.options, List.of());
 		Branch current = this.journal.current(name);
 		current.check(this.journal.names.addCompensation(name, this.options, step));
 		this.journal.known(current, name, Kind.RUN);
+		current.note(new Compensation(name, this.options, step));
 	}
 
 }

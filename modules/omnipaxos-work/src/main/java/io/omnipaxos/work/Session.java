@@ -129,8 +129,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				if (event.value() instanceof Assigned assigned && assigned.worker() == this.worker) {
 					this.runs.add(assigned, false);
 				}
+				else if (event.value() instanceof WorkEvent.Published progress) {
+					this.results.changed(progress.id());
+				}
 				else if (event.value() instanceof Ended end) {
-					this.results.ended(end.id());
+					this.results.changed(end.id());
 					Optional.ofNullable(this.setup.parents.get(end.id())).ifPresent(WaitingBranches::look);
 				}
 			}
@@ -156,7 +159,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	 * who wait for results, because this node may have missed the end of works.
 	 */
 	private synchronized void look() {
-		this.results.ended(null);
+		this.results.changed(null);
 		Map<Long, Worker> workers = this.table.readLocal(Session::workers).join();
 		if (!workers.containsKey(this.worker) && !this.closing) {
 			logger.warn(

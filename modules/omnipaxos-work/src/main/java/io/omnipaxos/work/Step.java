@@ -44,7 +44,19 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		double shortest = Math.max((double) pauses.first().toMillis(),
 				Math.min((double) pause.toMillis(), pauses.longest().toMillis() / JITTER));
 		long millis = (long) (shortest * ThreadLocalRandom.current().nextDouble(1, JITTER));
-		return new Step(Kind.RUN, Phase.WAITING, after, reason, attempts, 0, millis);
+		return failed(after, reason, attempts, Duration.ofMillis(millis));
+	}
+
+	static Step failed(@Nullable String after, String reason, int attempts, Duration pause) {
+		return new Step(Kind.RUN, Phase.WAITING, after, reason, attempts, 0, pause.toMillis());
+	}
+
+	/**
+	 * Returns the decision of a {@link Race}, whose result is the position of the winner.
+	 * @param settled whether the steps of the losers are abandoned
+	 */
+	static Step winner(int position, boolean settled) {
+		return new Step(Kind.SLEEP, settled ? Phase.DONE : Phase.DUE, null, String.valueOf(position), 0, 0, 0);
 	}
 
 	/** Returns one that waits for a time, an answer, a message or a child. */
@@ -122,6 +134,20 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		return this.phase == Phase.DONE;
 	}
 
+	boolean isAbandoned() {
+		return this.phase == Phase.ABANDONED;
+	}
+
+	/** Returns whether it has a result, or has failed for the last time. */
+	boolean hasEnded() {
+		return isDone() || this.phase == Phase.FAILED;
+	}
+
+	/** Returns whether it has taken a message. */
+	boolean hasMessage() {
+		return this.kind == Kind.MESSAGE && isDone() && this.text != null;
+	}
+
 	boolean isWaiting() {
 		return this.phase == Phase.WAITING;
 	}
@@ -179,7 +205,7 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 
 	/** Returns why the work is still here, or {@code null} if the step is done. */
 	@Nullable String reason() {
-		if (isDone()) {
+		if (isDone() || isAbandoned()) {
 			return null;
 		}
 		String failure = (this.text != null) ? Failure.parse(this.text).reason() : null;
@@ -222,7 +248,10 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 		/** Has failed for the last time. */
 		FAILED,
 
-		DONE
+		DONE,
+
+		/** Its branch has lost a {@link Race}, and ends here in every run. */
+		ABANDONED
 
 	}
 

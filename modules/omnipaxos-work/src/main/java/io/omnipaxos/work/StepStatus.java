@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the step; that of a message ends with its number, as in
  * {@code scan#2}
  * @param state {@code RUNNING}, {@code WAITING}, {@code FAILED}, {@code DONE}, or
- * {@code CANCELLED} if the workflow has ended before the step
+ * {@code CANCELLED} if the workflow or its branch has ended before the step
  * @param attempts how often it was run, without attempts that a crash has interrupted;
  * zero for a step that only waits
  * @param since when it came to this state

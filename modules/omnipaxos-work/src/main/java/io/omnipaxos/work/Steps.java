@@ -1,10 +1,12 @@
 package io.omnipaxos.work;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
@@ -144,6 +146,14 @@ public interface Steps {
 	void sleep(String name, Duration time);
 
 	/**
+	 * Waits until a time, or not at all if that has passed.
+	 * @param name name of the step, of 1 to 100 characters
+	 */
+	default void sleepUntil(String name, Instant time) {
+		throw unsupported();
+	}
+
+	/**
 	 * Waits for an {@linkplain DurableWork#answer answer}, for as long as it takes.
 	 * @param name name of the answer, of 1 to 100 characters
 	 * @param type class of the answer
@@ -222,6 +232,82 @@ public interface Steps {
 	 * @return what the branches have returned, in the order of the elements
 	 */
 	<E, R extends @Nullable Object> List<R> all(Collection<E> elements, Function<? super E, ? extends R> branch);
+
+	/**
+	 * Runs a branch for each element at the same time, and returns the result of the one
+	 * that ends first. The others are cancelled: their running steps are interrupted,
+	 * their children are undone, and the steps that they have added with
+	 * {@link #onCancel} run. A message that one of them has taken as its last step is
+	 * kept for the next call of {@link #next}.
+	 * <p>
+	 * A branch that throws a {@link StepFailedException} drops out. One that throws
+	 * anything else has ended, and this throws its exception.
+	 * @param name name under which the position of the winner is stored, of 1 to 100
+	 * characters
+	 * @param elements at least one
+	 * @throws StepFailedException if all branches have dropped out
+	 */
+	default <E, R extends @Nullable Object> R first(String name, List<E> elements,
+			Function<? super E, ? extends R> branch) {
+		throw unsupported();
+	}
+
+	/**
+	 * Returns the result of the {@linkplain #first(String, List, Function) first} of two
+	 * branches.
+	 */
+	default <R extends @Nullable Object> R first(String name, Supplier<? extends R> one, Supplier<? extends R> other) {
+		return this.<Boolean, R>first(name, List.of(true, false), (isOne) -> isOne ? one.get() : other.get());
+	}
+
+	/**
+	 * Runs a branch with a time limit, which includes its waits, retries and children.
+	 * When the time is over, the branch is cancelled like one that was not the
+	 * {@linkplain #first(String, List, Function) first}.
+	 * @param name name of the step that keeps the time, of 1 to 100 characters
+	 * @return what the branch has returned
+	 * @throws StepFailedException with this name if the time is over. It
+	 * {@linkplain StepFailedException#isCausedBy is caused by} a
+	 * {@link java.util.concurrent.TimeoutException}
+	 */
+	default <R extends @Nullable Object> R within(String name, Duration limit, Supplier<? extends R> branch) {
+		throw unsupported();
+	}
+
+	/**
+	 * Has this workflow {@linkplain DurableWork#cancel cancelled} unless it ends or
+	 * {@linkplain #restart restarts} in time, also if it has failed by then. Call it
+	 * once, and not in a branch.
+	 * @param limit counts from when the workflow first comes to this call
+	 */
+	default void deadline(Duration limit) {
+		throw unsupported();
+	}
+
+	/**
+	 * Publishes a value that callers can {@linkplain DurableWork#progress read}, or
+	 * {@linkplain DurableWork#awaitProgress wait for}. It replaces the previous one of
+	 * its name, and is stored when the method begins its next step, waits or ends. This
+	 * is no step, and can't be called in one.
+	 * @param name name of the value, of 1 to 100 characters
+	 */
+	default void publish(String name, Object value) {
+		throw unsupported();
+	}
+
+	/**
+	 * Leaves the method, and begins it again with another argument and no steps, so that
+	 * a workflow can run without an end. It keeps its id, its parent, its unread messages
+	 * and what it has published. Its answers, its deadline and its {@link #onCancel}
+	 * steps are dropped. Don't call it in a branch.
+	 * @param argument argument for the next round
+	 * @return never, but a method with a result can end with
+	 * {@code return steps.restart(next)}
+	 */
+	@SuppressWarnings("TypeParameterUnusedInFormals")
+	default <R> R restart(Object argument) {
+		throw unsupported();
+	}
 
 	/**
 	 * Adds a step that runs if the workflow is {@linkplain DurableWork#cancel cancelled}

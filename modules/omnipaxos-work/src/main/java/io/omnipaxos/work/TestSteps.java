@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,11 +11,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
+import io.omnipaxos.work.Names.Compensation;
 import io.omnipaxos.work.OptionCheck.Setting;
 import io.omnipaxos.work.Step.Kind;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
  * at once, as often as its attempts allow. What it returns has been stored and read, as
  * it is when the method continues on another node. Timeouts, limits and transactions have
  * no effect, and children don't run: give their results as answers.
+ * <p>
+ * Of the branches of {@link #first}, the first one in their order wins that has all its
+ * answers and messages. A branch of {@link #within} that lacks one times out.
  *
  * @since 0.1.0
  */
@@ -49,6 +56,8 @@ public final class TestSteps implements Steps {
 	private final Set<String> passed = new HashSet<>();
 
 	private final Names names = new Names();
+
+	private final Map<String, List<Object>> published = new HashMap<>();
 
 	/** Names of the steps that have failed for the last time. */
 	private final Set<String> failed = new HashSet<>();
@@ -105,7 +114,8 @@ public final class TestSteps implements Steps {
 
 	/**
 	 * Adds an answer that the method awaits, or the result of a child. For a child that
-	 * fails, pass its exception.
+	 * fails, pass its exception. For {@link #first}, pass the position of the branch that
+	 * is to win, from zero. For {@link #within}, pass any exception to let it time out.
 	 */
 	public TestSteps answer(String name, Object value) {
 		this.first.answers.put(name, value);
@@ -127,6 +137,27 @@ public final class TestSteps implements Steps {
 		return this;
 	}
 
+	/** Returns the values that the method has published under a name, in their order. */
+	public List<Object> published(String name) {
+		return List.copyOf(this.first.published.getOrDefault(name, List.of()));
+	}
+
+	/**
+	 * Runs a method until it {@linkplain #restart restarts}.
+	 * @param round calls the method with these steps
+	 * @return argument for the next round
+	 * @throws AssertionError if the method returns instead
+	 */
+	public Object untilRestart(Runnable round) {
+		try {
+			round.run();
+		}
+		catch (Restarted ex) {
+			return ex.argument;
+		}
+		throw new AssertionError("The method has returned without a restart");
+	}
+
 	/** Returns the names of the steps so far, in their order. */
 	public List<String> names() {
 		return this.first.names.steps();
@@ -137,8 +168,12 @@ public final class TestSteps implements Steps {
 	 * after a cancellation, or after a failure that {@link Durable#undoOn} names.
 	 */
 	public void cancel() {
+		undo(this.first.names.compensations());
+	}
+
+	private void undo(List<Compensation> compensations) {
 		this.first.undoing = true;
-		this.first.names.compensations().forEach((step) -> {
+		compensations.forEach((step) -> {
 			boolean isNew = this.first.names.add(step.name(), Kind.RUN) == null;
 			if (this.first.failed.remove(step.name()) || isNew) {
 				with(step.options()).run(step.name(), step.step());
@@ -240,8 +275,13 @@ public final class TestSteps implements Steps {
 	}
 
 	@Override
+	public void sleepUntil(String name, Instant time) {
+		enter(name, Kind.SLEEP);
+	}
+
+	@Override
 	public <R> R await(String name, Class<R> type) {
-		return await(name, type, Duration.ZERO).orElseThrow(() -> new IllegalStateException(
+		return await(name, type, Duration.ZERO).orElseThrow(() -> new MissingValue(
 				"The method awaits '%s': add it with answer(\"%s\", ...)".formatted(name, name)));
 	}
 
@@ -257,7 +297,7 @@ public final class TestSteps implements Steps {
 
 	@Override
 	public <R> R next(String name, Class<R> type) {
-		return next(name, type, Duration.ZERO).orElseThrow(() -> new IllegalStateException(
+		return next(name, type, Duration.ZERO).orElseThrow(() -> new MissingValue(
 				"The method waits for another '%s': add it with send(\"%s\", ...)".formatted(name, name)));
 	}
 
@@ -290,7 +330,7 @@ public final class TestSteps implements Steps {
 			throw new StepFailedException(name, Failure.of(thrown).text());
 		}
 		if (result == null && type != Void.class) {
-			throw new IllegalStateException(
+			throw new MissingValue(
 					"The method calls the child '%s': add its result with answer(\"%s\", ...)".formatted(name, name));
 		}
 		return result;
@@ -313,21 +353,96 @@ public final class TestSteps implements Steps {
 		List<RuntimeException> failures = new ArrayList<>();
 		List<Setting> unused = this.first.optionCheck.all(this.options);
 		for (E element : elements) {
-			this.first.forks.push(unused);
 			try {
-				results.add(branch.apply(element));
+				results.add(this.<R>inBranch(unused, () -> branch.apply(element)));
 			}
 			catch (RuntimeException ex) {
 				failures.add(ex);
-			}
-			finally {
-				this.first.forks.pop();
 			}
 		}
 		if (!failures.isEmpty()) {
 			throw failures.get(0);
 		}
 		return results;
+	}
+
+	private <R extends @Nullable Object> R inBranch(List<Setting> unused, Supplier<? extends R> branch) {
+		this.first.forks.push(unused);
+		try {
+			return branch.get();
+		}
+		finally {
+			this.first.forks.pop();
+		}
+	}
+
+	@Override
+	public <E, R extends @Nullable Object> R first(String name, List<E> elements,
+			Function<? super E, ? extends R> branch) {
+		Race.checkElements(name, elements);
+		enter(name, Kind.SLEEP);
+		List<Compensation> before = this.first.names.compensations();
+		RuntimeException failure = null;
+		for (E element : (this.first.answers.get(name) instanceof Integer chosen) ? elements.subList(chosen, chosen + 1)
+				: elements) {
+			List<Compensation> ofLosers = addedAfter(before);
+			try {
+				R result = this.<R>inBranch(List.of(), () -> branch.apply(element));
+				undo(ofLosers);
+				return result;
+			}
+			catch (StepFailedException | MissingValue ex) {
+				failure = (failure == null || ex instanceof MissingValue) ? ex : failure;
+			}
+		}
+		throw Objects.requireNonNull(failure);
+	}
+
+	@Override
+	public <R extends @Nullable Object> R within(String name, Duration limit, Supplier<? extends R> branch) {
+		enter(name, Kind.SLEEP);
+		if (this.first.answers.get(name) instanceof Throwable) {
+			throw Race.timeout(name, limit);
+		}
+		List<Compensation> before = this.first.names.compensations();
+		try {
+			return this.<R>inBranch(List.of(), branch);
+		}
+		catch (MissingValue ex) {
+			undo(addedAfter(before));
+			throw Race.timeout(name, limit);
+		}
+	}
+
+	private List<Compensation> addedAfter(List<Compensation> before) {
+		List<Compensation> all = this.first.names.compensations();
+		return all.subList(0, all.size() - before.size());
+	}
+
+	@Override
+	public void deadline(Duration limit) {
+		checkOutsideOfBranches("steps.deadline");
+		check(this.first.names.addDeadline());
+	}
+
+	@Override
+	public void publish(String name, Object value) {
+		Names.check(name);
+		checkCaller(name);
+		this.values.write(value);
+		this.first.published.computeIfAbsent(name, (any) -> new ArrayList<>()).add(value);
+	}
+
+	@Override
+	@SuppressWarnings("TypeParameterUnusedInFormals")
+	public <R> R restart(Object argument) {
+		checkOutsideOfBranches("steps.restart");
+		throw new Restarted(argument);
+	}
+
+	private void checkOutsideOfBranches(String call) {
+		checkCaller(call);
+		check(this.first.forks.isEmpty() ? null : Names.inBranch(call));
 	}
 
 	@Override

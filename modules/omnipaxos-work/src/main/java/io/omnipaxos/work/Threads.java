@@ -116,10 +116,11 @@ final class Threads {
 
 	/**
 	 * Runs branches on one of the threads of their run.
+	 * @param urgent whether they may exceed the limit
 	 * @return future of their end, or {@code null} if this node runs too many
 	 */
-	@Nullable CompletableFuture<Void> startBranch(ExecutorService ofRun, Runnable task) {
-		if (this.branches.incrementAndGet() > atOnce()) {
+	@Nullable CompletableFuture<Void> startBranch(ExecutorService ofRun, boolean urgent, Runnable task) {
+		if (this.branches.incrementAndGet() > atOnce() && !urgent) {
 			this.branches.decrementAndGet();
 			return null;
 		}

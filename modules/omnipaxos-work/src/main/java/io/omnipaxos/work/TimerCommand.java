@@ -1,5 +1,8 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
+import java.util.Objects;
+
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Step.Phase;
@@ -8,20 +11,46 @@ import org.jspecify.annotations.Nullable;
 /** What is applied when its time has come. */
 sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R> {
 
-	/** The time of a step has come. */
+	/**
+	 * The time of a step has come.
+	 *
+	 * @param round the step's round, as the next one has the same names; {@code null}
+	 * before the first restart
+	 */
 	@JsonTypeName("WorkCommand$Wake")
-	record Wake(String id, String name) implements TimerCommand<@Nullable Void> {
+	record Wake(String id, String name, @Nullable Integer round) implements TimerCommand<@Nullable Void> {
+
+		static Wake of(String id, String name, int round) {
+			return new Wake(id, name, (round > 0) ? round : null);
+		}
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			Work work = table.works().get(this.id);
 			Step step = (work != null) ? work.steps.get(this.name) : null;
-			if (work != null && step != null && step.phase() == Phase.WAITING) {
+			if (work != null && step != null && step.isWaiting()
+					&& work.round == Objects.requireNonNullElse(this.round, 0)) {
 				long now = at.time().toEpochMilli();
 				// Steps that failed together are run again together.
 				work.steps.replaceAll((name, other) -> (other.phase() == Phase.WAITING && other.end() <= now)
 						? other.due(now) : other);
 				table.wake(this.id, work, this.name, step.due(now), at);
+			}
+			return null;
+		}
+
+	}
+
+	/** The deadline of a work has passed. */
+	record TimeOut(String id, long millis) implements TimerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Work work = table.works().get(this.id);
+			if (work != null && !work.hasEnded() && !work.cancelling) {
+				table.force(work, Names.CAUSE_OF_UNDO,
+						Step.causeOfUndo(Failure.ofDeadline(Duration.ofMillis(this.millis))));
+				Children.cancel(table, this.id, at);
 			}
 			return null;
 		}

@@ -28,7 +28,13 @@ final class Unwind extends Error {
 		CANCELLED,
 
 		/** It waits, or another node is to continue. */
-		PAUSED
+		PAUSED,
+
+		/** Another branch has won a {@link Race}. */
+		LOST,
+
+		/** The method begins again with another argument. */
+		RESTARTED
 
 	}
 

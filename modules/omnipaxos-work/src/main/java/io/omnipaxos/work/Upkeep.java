@@ -11,6 +11,7 @@ import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.RunCommand.Pause;
 import io.omnipaxos.work.WorkEvent.Assigned;
 import io.omnipaxos.work.WorkerCommand.Limit;
+import io.omnipaxos.work.WorkerCommand.LimitKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +48,24 @@ final class Upkeep {
 		List<Limit> own = setup.methods.values().stream().map(BeanMethod::limit).toList();
 		return table.read((works) -> own.stream().filter((limit) -> !limit.isSetIn(works)).toList())
 			.thenCompose((changed) -> CompletableFuture
-				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)));
+				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)))
+			.thenCompose((set) -> limitKeys(table, setup));
+	}
+
+	/**
+	 * Sets the limits for their keys, unless that has to wait for the upgrade of other
+	 * nodes.
+	 */
+	private static CompletableFuture<Void> limitKeys(Replicated<WorkTable> table, Setup setup) {
+		List<LimitKeys> own = setup.methods.values().stream().map(BeanMethod::keyLimit).toList();
+		return table.readLocal((works) -> own.stream().filter((limit) -> !works.keyLimits.has(limit)).toList())
+			.thenCompose((changed) -> {
+				if (!changed.isEmpty() && !setup.upgrade.allowsNewCommands()) {
+					return CompletableFuture.completedFuture(null);
+				}
+				return CompletableFuture.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new))
+					.thenRun(() -> setup.keysLimited = true);
+			});
 	}
 
 	/** Does it, unless the previous turn is not over. */
@@ -58,6 +76,10 @@ final class Upkeep {
 		List<CompletableFuture<?>> tasks = new ArrayList<>();
 		tasks.add(noticeCancellations());
 		tasks.add(share());
+		if (!this.setup.keysLimited) {
+			tasks.add(limitKeys(this.table, this.setup));
+		}
+		this.setup.timetables.values().forEach((timetable) -> tasks.add(timetable.startDue(this.table)));
 		this.setup.runs.values()
 			.stream()
 			.flatMap((run) -> run.attempts.stream())

@@ -1,6 +1,5 @@
 package io.omnipaxos.work;
 
-import java.util.ArrayList;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -71,7 +70,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 				throw new WorkRefusedException(
 						"'%s' is a step of the workflow '%s', and no answer".formatted(this.name, this.id));
 			}
-			if (step != null && step.phase() == Phase.DONE && !work.isUnreadable(this.name)) {
+			if (step != null && (step.isAbandoned() || (step.isDone() && !work.isUnreadable(this.name)))) {
 				return this.json.equals(step.text());
 			}
 			long now = at.time().toEpochMilli();
@@ -94,7 +93,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 		@Override
 		public Boolean applyTo(WorkTable table, Applied at) {
 			Work work = table.work(this.id);
-			if (work.messageKeys != null && work.messageKeys.contains(this.key)) {
+			if (work.hasGotMessage(this.key)) {
 				return true;
 			}
 			if (work.hasEnded() || work.cancelling) {
@@ -123,10 +122,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			}
 			Message message = new Message(this.name, this.json);
 			table.check(work.length + message.length());
-			if (work.inbox == null) {
-				work.inbox = new ArrayList<>();
-			}
-			work.inbox.add(message);
+			work.openInbox().add(message);
 			table.grow(work, message.length());
 		}
 
@@ -146,7 +142,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 				return null;
 			}
 			if (!work.cancelling) {
-				table.forgetFailed(work);
+				forgetFailed(table, work);
 			}
 			long now = at.time().toEpochMilli();
 			// An operator may have found that another way is right.
@@ -156,6 +152,18 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			table.schedule(this.id, work, at);
 			table.run(this.id, work, at);
 			return null;
+		}
+
+		/** Has the steps run again at which a work failed. */
+		private static void forgetFailed(WorkTable table, Work work) {
+			for (String name : work.failedSteps) {
+				Step step = work.steps.get(name);
+				// A method may throw an exception that names any step.
+				if (step != null && step.phase() == Phase.FAILED) {
+					table.remove(work, name);
+				}
+			}
+			work.failedSteps.clear();
 		}
 
 	}

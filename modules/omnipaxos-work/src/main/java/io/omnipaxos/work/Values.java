@@ -42,8 +42,7 @@ final class Values {
 
 	static final Values DEFAULT = new Values(null);
 
-	private static final ObjectReader TREES = JsonMapper.shared()
-		.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+	static final ObjectReader TREES = JsonMapper.shared().reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
 	private final @Nullable Codecs own;
 

@@ -72,18 +72,25 @@ final class WaitingBranches {
 	Step await(Branch current, String name, Step step) {
 		Threads threads = this.journal.host.setup().threads;
 		Step woken = null;
-		if (current.ownsThread && mayWait() && threads.beginWait()) {
+		this.journal.progress.storeIfCurrent(current);
+		if (current.ownsThread && !current.hasLost() && mayWait() && threads.beginWait()) {
 			try {
-				woken = join(name, step);
+				woken = join(current, name, step);
 			}
 			finally {
 				threads.endWait();
 			}
 		}
-		if (woken == null) {
+		if (woken == null && current.hasLost()) {
+			// Its step may have ended before that of the branch which has stopped it.
+			woken = this.journal.reload(current, name);
+		}
+		if (woken == null || woken.isWaiting()) {
+			current.checkRace();
 			throw Journal.pause(current, name);
 		}
 		this.journal.work.steps().put(name, woken);
+		this.journal.progress.advance();
 		return woken;
 	}
 
@@ -91,23 +98,29 @@ final class WaitingBranches {
 		return this.journal.host.isHeld() && !this.journal.host.isClosing() && !this.journal.isCancelling();
 	}
 
-	private @Nullable Step join(String name, Step step) {
+	private @Nullable Step join(Branch current, String name, Step step) {
 		Waiter waiter = new Waiter(step, System.nanoTime(), new CompletableFuture<>());
 		if (step.kind() != Kind.CHILD) {
-			return add(name, waiter).join().orElse(null);
+			return join(current, name, waiter);
 		}
 		Map<String, WaitingBranches> parents = this.journal.host.setup().parents;
-		String child = Names.ofChild(this.journal.work.id(), name);
+		String child = this.journal.work.childId(name);
 		parents.put(child, this);
 		try {
-			return add(name, waiter).join().orElse(null);
+			return join(current, name, waiter);
 		}
 		finally {
 			parents.remove(child, this);
 		}
 	}
 
-	private synchronized CompletableFuture<Optional<Step>> add(String name, Waiter waiter) {
+	private @Nullable Step join(Branch current, String name, Waiter waiter) {
+		add(name, waiter);
+		current.whenLost(() -> resume(name, null));
+		return waiter.woken().join().orElse(null);
+	}
+
+	private synchronized void add(String name, Waiter waiter) {
 		this.waiters.put(name, waiter);
 		threadIdles();
 		if (this.watched) {
@@ -116,7 +129,6 @@ final class WaitingBranches {
 		else if (!this.waiters.isEmpty()) {
 			startWatching();
 		}
-		return waiter.woken();
 	}
 
 	private void startWatching() {
@@ -199,7 +211,7 @@ final class WaitingBranches {
 			}
 			else {
 				// The table only schedules this command when the run ends.
-				host.tell(new Wake(this.journal.work.id(), first.getKey()));
+				host.tell(Wake.of(this.journal.work.id(), first.getKey(), this.journal.work.round()));
 			}
 		}
 	}
@@ -216,11 +228,12 @@ final class WaitingBranches {
 		return new View(Next.CONTINUE, woken, gate != null && !gate.queue.isEmpty());
 	}
 
-	private synchronized void resume(String name, Step step) {
+	/** Without a step, the branch only stops waiting here. */
+	private synchronized void resume(String name, @Nullable Step step) {
 		Waiter waiter = this.waiters.remove(name);
 		if (waiter != null) {
 			this.busy++;
-			waiter.woken().complete(Optional.of(step));
+			waiter.woken().complete(Optional.ofNullable(step));
 		}
 	}
 

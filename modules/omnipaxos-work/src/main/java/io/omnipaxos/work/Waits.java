@@ -31,10 +31,14 @@ record Waits(Journal journal) {
 
 	private Branch enter(String name, @Nullable Duration time) {
 		Names.check(name);
+		check(time);
+		return this.journal.current(name);
+	}
+
+	static void check(@Nullable Duration time) {
 		if (time != null && time.compareTo(Options.LONGEST) > 0) {
 			throw new IllegalArgumentException("A workflow can't wait for %s".formatted(time));
 		}
-		return this.journal.current(name);
 	}
 
 	/** Returns a step once it is done. */
@@ -171,8 +175,9 @@ record Waits(Journal journal) {
 		this.journal.begin(current, name, waiting.after(), null);
 		this.journal.pace(current);
 		try {
-			this.journal.tell(current, new Call(this.journal.storing(name, waiting),
-					Names.ofChild(this.journal.work.id(), name), method.name(), json));
+			this.journal.tell(current, new Call(this.journal.storing(name, waiting), this.journal.work.childId(name),
+					method.name(), json));
+			this.journal.work.steps().put(name, waiting);
 		}
 		catch (WorkRefusedException | IllegalArgumentException ex) {
 			throw current.leave(Why.FAILED, "The child '%s' can't be started: %s".formatted(name, ex.getMessage()));

@@ -44,7 +44,7 @@ final class Way {
 	Way(Snapshot work, long code) {
 		this.work = work;
 		work.steps().forEach((name, step) -> {
-			if (!name.equals(Work.METHOD) && !Names.isInternal(name)) {
+			if (!name.equals(Work.METHOD) && !Names.isInternal(name) && !step.isAbandoned()) {
 				this.ahead.put(name, step);
 				if (work.code() == code && code != 0 && step.after() != null) {
 					this.followers.put(step.after(), name);

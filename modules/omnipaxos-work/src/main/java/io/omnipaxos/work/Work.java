@@ -1,6 +1,7 @@
 package io.omnipaxos.work;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class Work {
 
 	/** Leaves two more starts, in which no other suspect runs on the same node. */
 	private static final int SUSPICIOUS_STARTS = 2;
+
+	/** A work that restarts recognizes at least so many of its latest messages. */
+	private static final int KEPT_MESSAGE_KEYS = 1000;
 
 	String method = "";
 
@@ -115,6 +119,21 @@ final class Work {
 	 */
 	@Nullable Set<String> messageKeys;
 
+	/** The keys of the messages before these, once it has restarted with many. */
+	@Nullable Set<String> earlierMessageKeys;
+
+	/** How often it has restarted. */
+	int round;
+
+	/** What it has published, as JSON by name, or {@code null} if nothing. */
+	@Nullable Map<String, String> progress;
+
+	/** When it is cancelled, in milliseconds, or {@code null}. */
+	@Nullable Long deadline;
+
+	/** The key whose place it has or waits for, if its method has a limit for keys. */
+	@Nullable String limitKey;
+
 	static Work of(String method, String argument, @Nullable Map<String, String> trace, Applied at) {
 		Work work = new Work();
 		work.method = method;
@@ -133,13 +152,85 @@ final class Work {
 		if (this.calls == null) {
 			this.calls = new TreeMap<>();
 		}
-		String call = this.key + " " + this.calls.merge(step, 1, Integer::sum) + " " + step;
+		String call = roundKey() + " " + this.calls.merge(step, 1, Integer::sum) + " " + step;
 		return UUID.nameUUIDFromBytes(call.getBytes(StandardCharsets.UTF_8)).toString();
 	}
 
 	/** Returns a step that is known to be there. */
 	Step step(String name) {
 		return Objects.requireNonNull(this.steps.get(name), name);
+	}
+
+	String roundKey() {
+		return Names.ofRound(this.key, this.round);
+	}
+
+	/** Returns the id of the child of one of its steps. */
+	String childId(String id, String step) {
+		return Names.ofChild(Names.ofRound(id, this.round), step);
+	}
+
+	Map<String, String> progress() {
+		return (this.progress != null) ? this.progress : Map.of();
+	}
+
+	int lengthOfProgress() {
+		return progress().entrySet()
+			.stream()
+			.mapToInt((value) -> value.getKey().length() + value.getValue().length())
+			.sum();
+	}
+
+	int lengthOfMessages() {
+		return Stream.ofNullable(this.inbox).flatMap(List::stream).mapToInt(Message::length).sum()
+				+ allMessageKeys().flatMap(Set::stream).mapToInt(String::length).sum();
+	}
+
+	boolean hasGotMessage(String messageKey) {
+		return allMessageKeys().anyMatch((keys) -> keys.contains(messageKey));
+	}
+
+	private Stream<Set<String>> allMessageKeys() {
+		return Stream.concat(Stream.ofNullable(this.messageKeys), Stream.ofNullable(this.earlierMessageKeys));
+	}
+
+	/** Returns its inbox, to add a message. */
+	List<Message> openInbox() {
+		if (this.inbox == null) {
+			this.inbox = new ArrayList<>();
+		}
+		return this.inbox;
+	}
+
+	/** Returns whether its method has stored a step. */
+	boolean hasBegun() {
+		return this.steps.entrySet()
+			.stream()
+			.anyMatch((step) -> !step.getKey().equals(METHOD) && !step.getValue().isEarlyAnswer());
+	}
+
+	/** Forgets what its method has done, when it ends or restarts. */
+	void clearRound(Applied at) {
+		this.steps.clear();
+		this.trace = null;
+		this.failedSteps.clear();
+		this.children = null;
+		this.calls = null;
+		if (this.deadline != null) {
+			at.cancelLater(Names.ofDeadline(this.key));
+			this.deadline = null;
+		}
+	}
+
+	void restart(String nextArgument, Applied at) {
+		clearRound(at);
+		this.round++;
+		this.argument = nextArgument;
+		this.starts = null;
+		if (this.messageKeys != null && this.messageKeys.size() >= KEPT_MESSAGE_KEYS) {
+			this.earlierMessageKeys = this.messageKeys;
+			this.messageKeys = null;
+		}
 	}
 
 	Set<String> children() {

@@ -15,4 +15,8 @@ sealed interface WorkEvent {
 	record Ended(String id) implements WorkEvent {
 	}
 
+	/** A work has published a value. */
+	record Published(String id) implements WorkEvent {
+	}
+
 }

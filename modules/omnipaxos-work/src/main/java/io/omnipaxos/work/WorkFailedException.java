@@ -1,7 +1,8 @@
 package io.omnipaxos.work;
 
 /**
- * A workflow has no result, because it failed or was cancelled.
+ * A workflow has no result, because it failed or was cancelled. Or it has ended without
+ * the progress that a caller waits for.
  *
  * @since 0.1.0
  */

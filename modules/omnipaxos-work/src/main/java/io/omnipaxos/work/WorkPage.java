@@ -84,7 +84,7 @@ final class WorkPage {
 			return 0;
 		}
 		return (step.state() == State.FAILED || step.attempts() > 0
-				|| this.table.stuck().contains(Names.ofChild(this.id, step.name()))) ? 2 : 1;
+				|| this.table.stuck().contains(this.work.childId(this.id, step.name()))) ? 2 : 1;
 	}
 
 	private StepRow row(StepStatus status) {
@@ -96,7 +96,7 @@ final class WorkPage {
 		boolean takes = waits && !this.work.cancelling;
 		String operation = (this.work.isUnreadable(name) || (takes && step.kind() == Kind.ANSWER)) ? "answer"
 				: (takes && step.kind() == Kind.MESSAGE) ? "send" : null;
-		String child = Names.ofChild(this.id, name);
+		String child = this.work.childId(this.id, name);
 		return new StepRow(name, step.kind().name(), status.state().name(), status.attempts(),
 				began(status, step, steps), open ? null : status.since(),
 				(waits && step.end() != Step.NEVER) ? Instant.ofEpochMilli(step.end()) : null, status.reason(),

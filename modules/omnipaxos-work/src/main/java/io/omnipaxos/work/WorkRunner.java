@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ public final class WorkRunner {
 		this.node = node;
 		this.table = table;
 		this.locks = locks;
-		this.setup = new Setup(clock);
+		this.setup = new Setup(clock, Upgrade.of(table.log()));
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
@@ -124,6 +125,27 @@ public final class WorkRunner {
 			throw new IllegalArgumentException("%s and %s are both called '%s'. Set the name of one with @Durable"
 				.formatted(other.method(), method, added.name()));
 		}
+	}
+
+	/**
+	 * Starts a method at each turn of a schedule, once in the whole cluster. Its argument
+	 * is the {@link Instant} of the turn. The id of the workflow is the name of the
+	 * method, an {@code @}, and that time.
+	 * @param type the class with which the method was added
+	 * @throws IllegalArgumentException if the method was not added, or has another
+	 * argument
+	 */
+	public void schedule(Class<?> type, Method method, WorkSchedule schedule) {
+		BeanMethod added = this.setup.methods.values()
+			.stream()
+			.filter((one) -> one.method().equals(method) && one.type().equals(type)
+					&& one.argumentType().equals(Instant.class))
+			.findFirst()
+			.orElseThrow(() -> new IllegalArgumentException(
+					"A method with a schedule needs @Durable, and the parameters (Instant turn, Steps steps)"));
+		Timetable timetable = new Timetable(this.setup, added, schedule, this.setup.clock.instant());
+		Names.checkId(timetable.idOf(timetable.since()));
+		this.setup.timetables.put(added.name(), timetable);
 	}
 
 	/** Traces steps. Call it before {@link #start}. */
@@ -201,7 +223,7 @@ public final class WorkRunner {
 			.completeOnTimeout(false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
 			.whenComplete((others, failure) -> {
 				if (failure == null && others && System.nanoTime() - deadline < 0) {
-					this.work.results().ended(null);
+					this.work.results().changed(null);
 					later.execute(() -> lookForResults(ended, deadline));
 				}
 				else {
@@ -254,7 +276,7 @@ public final class WorkRunner {
 		/** Nothing tells this node about ends, for which callers may wait. */
 		@Override
 		public void whileUnable() {
-			WorkRunner.this.work.results().ended(null);
+			WorkRunner.this.work.results().changed(null);
 		}
 
 		@Override

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.objects.internal.shape.NotCompared;
-import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.WorkEvent.Assigned;
 import io.omnipaxos.work.WorkEvent.Ended;
 import io.omnipaxos.work.WorkEvent.WorkersChanged;
@@ -58,6 +57,11 @@ final class WorkTable {
 
 	/** The limits of the methods that have any. */
 	private final Map<String, Gate> gates = new TreeMap<>();
+
+	final KeyLimits keyLimits = new KeyLimits();
+
+	/** How far the schedule of each method has come. */
+	final Map<String, Turns> turns = new TreeMap<>();
 
 	/**
 	 * Ids of the children that are done, but whose parents have not got their results.
@@ -241,6 +245,11 @@ final class WorkTable {
 	 */
 	private boolean assign(String id, Work work, Applied at) {
 		release(id, work);
+		if (!this.keyLimits.passes(id, work, at)) {
+			leaveGate(id, work);
+			work.change(State.WAITING, at);
+			return false;
+		}
 		Map.Entry<Long, Worker> least = this.workers.entrySet()
 			.stream()
 			.filter((worker) -> worker.getValue().methods().contains(work.method))
@@ -326,7 +335,7 @@ final class WorkTable {
 		String next = work.next();
 		if (next != null) {
 			at.later(id, Duration.ofMillis(work.step(next).left(at.time().toEpochMilli())),
-					new TimerCommand.Wake(id, next));
+					TimerCommand.Wake.of(id, next, work.round));
 		}
 		else {
 			at.cancelLater(id);
@@ -348,16 +357,16 @@ final class WorkTable {
 		}
 	}
 
-	/** Has the steps run again at which a work failed. */
-	void forgetFailed(Work work) {
-		for (String name : work.failedSteps) {
-			Step step = work.steps.get(name);
-			// A method may throw an exception that names any step.
-			if (step != null && step.phase() == Phase.FAILED) {
-				remove(work, name);
-			}
-		}
-		work.failedSteps.clear();
+	/** Has a work begin again, behind those that wait for its limits. */
+	void restart(String id, Work work, String argument, Applied at) {
+		work.children().forEach((child) -> Children.cancel(this, child, at));
+		work.restart(argument, at);
+		this.incidents.forget(id);
+		grow(work, id.length() + argument.length() + work.lengthOfMessages() + work.lengthOfProgress() - work.length);
+		leaveGate(id, work);
+		this.keyLimits.leave(this, id, work, at);
+		schedule(id, work, at);
+		run(id, work, at);
 	}
 
 	void end(String id, Work work, State state, @Nullable String outcome, Applied at) {
@@ -373,6 +382,7 @@ final class WorkTable {
 			this.history.addUnread(work);
 		}
 		leaveGate(id, work);
+		this.keyLimits.leave(this, id, work, at);
 		Children.ended(this, id, work, at);
 		Work parent = parent(work);
 		if (state == State.DONE && parent != null && parent.children().contains(id)) {
@@ -397,15 +407,13 @@ final class WorkTable {
 	private void keepOnlyOutcome(String id, Work work, Applied at) {
 		this.history.add(work);
 		this.incidents.ended(id);
-		work.steps.clear();
+		work.clearRound(at);
 		work.argument = "";
-		work.trace = null;
-		work.failedSteps.clear();
-		work.children = null;
-		work.calls = null;
 		work.inbox = null;
 		work.messageKeys = null;
-		grow(work, id.length() + ((work.outcome != null) ? work.outcome.length() : 0) - work.length);
+		work.earlierMessageKeys = null;
+		grow(work, id.length() + work.lengthOfProgress() + ((work.outcome != null) ? work.outcome.length() : 0)
+				- work.length);
 		this.lengthOfEnded += work.length;
 		this.ended.add(id);
 		if (this.old < 0) {
@@ -467,31 +475,8 @@ final class WorkTable {
 		return work.hasEnded() && now - work.since > this.limits.kept().toMillis();
 	}
 
-	void join(Worker worker, Applied at) {
-		this.workers.put(at.index(), worker);
-		reassign(List.copyOf(this.unassigned), at);
-	}
-
-	/** Gives a worker no more works, and some of its own to the others. */
-	void close(long number, Set<String> queued, Applied at) {
-		Worker worker = this.workers.get(number);
-		if (worker != null) {
-			this.workers.put(number, new Worker(worker.lock(), Set.of(), worker.works()));
-			queued.stream().filter(worker.works()::contains).sorted().toList().forEach((id) -> run(id, work(id), at));
-		}
-	}
-
-	/** Gives the works of a worker that has gone to the others. */
-	void leave(long number, Applied at) {
-		Worker worker = this.workers.remove(number);
-		if (worker != null) {
-			worker.works().forEach((id) -> work(id).interrupted());
-			reassign(worker.works().stream().sorted().toList(), at);
-		}
-	}
-
 	/** Publishes one event, as there may be more works than the state keeps events. */
-	private void reassign(List<String> ids, Applied at) {
+	void reassign(List<String> ids, Applied at) {
 		ids.forEach((id) -> assign(id, work(id), at));
 		at.publish(new WorkersChanged());
 		this.gates.keySet().forEach((method) -> admit(method, at));

@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -16,7 +17,8 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 
 		@Override
 		public Long applyTo(WorkTable table, Applied at) {
-			table.join(new Worker(this.lock, this.methods), at);
+			table.workers().put(at.index(), new Worker(this.lock, this.methods));
+			table.reassign(List.copyOf(table.unassigned()), at);
 			return at.index();
 		}
 
@@ -65,7 +67,15 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			table.close(this.worker, this.queued, at);
+			Worker closing = table.workers().get(this.worker);
+			if (closing != null) {
+				table.workers().put(this.worker, new Worker(closing.lock(), Set.of(), closing.works()));
+				this.queued.stream()
+					.filter(closing.works()::contains)
+					.sorted()
+					.toList()
+					.forEach((id) -> table.run(id, table.work(id), at));
+			}
 			return null;
 		}
 
@@ -77,8 +87,69 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			table.leave(this.worker, at);
+			Worker gone = table.workers().remove(this.worker);
+			if (gone != null) {
+				gone.works().forEach((id) -> table.work(id).interrupted());
+				table.reassign(gone.works().stream().sorted().toList(), at);
+			}
 			return null;
+		}
+
+	}
+
+	/**
+	 * Sets the limit for each key of a method.
+	 *
+	 * @param path where its arguments have the key
+	 * @param most zero stands for no limit
+	 */
+	record LimitKeys(String method, String path, int most) implements WorkerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			table.keyLimits.set(table, this, at);
+			return null;
+		}
+
+	}
+
+	/**
+	 * A method has a schedule, unless that is known.
+	 *
+	 * @param since earlier turns don't count, in milliseconds
+	 */
+	record Plan(String method, String schedule, long since) implements WorkerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			table.turns.computeIfAbsent(this.method, (first) -> new Turns())
+				.add(this.schedule, Math.min(this.since, at.time().toEpochMilli()));
+			return null;
+		}
+
+	}
+
+	/**
+	 * Moves the schedule of a method to a time. Answers false if it was there already, or
+	 * if the sender's clock is ahead of the log's.
+	 *
+	 * @param now time that the log must have reached
+	 * @param start starts the turn of that time, or {@code null} to skip turns
+	 */
+	record Turn(String method, long time, long now,
+			UserCommand.@Nullable Start start) implements WorkerCommand<Boolean> {
+
+		@Override
+		public Boolean applyTo(WorkTable table, Applied at) {
+			Turns turns = table.turns.get(this.method);
+			if (turns == null || this.time <= turns.last || this.now > at.time().toEpochMilli()) {
+				return false;
+			}
+			if (this.start != null) {
+				this.start.applyTo(table, at);
+			}
+			turns.last = this.time;
+			return true;
 		}
 
 	}

@@ -33,6 +33,7 @@ import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.Join;
 import io.omnipaxos.work.WorkerCommand.Leave;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -108,12 +109,12 @@ final class Family {
 
 	/** A node that has its limit of branches runs further ones in the calling thread. */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private static Setup withoutThreads() {
+	static Setup withoutThreads() {
 		Setup setup = new Setup(InstantSource.fixed(Instant.EPOCH));
 		setup.threads.useVirtual(false);
 		ExecutorService never = Executors.newSingleThreadExecutor((task) -> null);
 		for (int branch = 0; branch < setup.threads.atOnce(); branch++) {
-			setup.threads.startBranch(never, Thread::onSpinWait);
+			setup.threads.startBranch(never, false, Thread::onSpinWait);
 		}
 		setup.methods.put(Trip.METHOD, new BeanMethod(Trip.METHOD, Trip.class, "not called", PLAN, 1));
 		return setup;
@@ -169,7 +170,7 @@ final class Family {
 			run(id, work);
 		}
 		else if (work.next() != null) {
-			apply(new Wake(id, work.next()));
+			apply(Wake.of(id, work.next(), work.round));
 		}
 	}
 

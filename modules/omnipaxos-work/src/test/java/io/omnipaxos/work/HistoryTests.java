@@ -174,7 +174,7 @@ class HistoryTests {
 			return sum + this.ledger.step(steps, this.node, job.number, "removed");
 		}
 
-		@Durable(name = "part", atOnce = 20, perSecond = 200)
+		@Durable(name = "part", atOnce = 20, perSecond = 200, perKey = 1)
 		int part(Integer number, Steps steps) {
 			return this.ledger.step(steps.timeout(Duration.ofMinutes(10)), this.node, -number, "part");
 		}
@@ -198,14 +198,25 @@ class HistoryTests {
 			return "%s %s".formatted(sum, job.note);
 		}
 
-		@Durable(name = "part", atOnce = 20, perSecond = 200)
+		@Durable(name = "part", atOnce = 20, perSecond = 200, perKey = 1)
 		int part(Integer number, Steps steps) {
 			return this.ledger.step(steps.timeout(Duration.ofMinutes(10)), this.node, -number, "part");
 		}
 
 		@Durable(name = "other")
 		void other(Job job, Steps steps) {
-			this.ledger.step(steps, this.node, -job.number, "other");
+			steps.deadline(Duration.ofDays(1));
+			String round = (job.note == null) ? "other" : job.note;
+			int winner = steps.within("limit", Duration.ofDays(1),
+					() -> steps.first("race", List.of(1, 2, 3), (branch) -> {
+						steps.sleep("nap " + branch, Duration.ofMillis(10));
+						return branch;
+					}));
+			steps.publish("winner", this.ledger.got(job.number + " winner of " + round, winner));
+			this.ledger.step(steps, this.node, -job.number, round);
+			if (job.note == null) {
+				steps.restart(new Job(job.number, "again"));
+			}
 		}
 
 		record Job(int number, @Nullable String note) {

@@ -296,7 +296,7 @@ class KillTests {
 			else if (work().state == State.WAITING) {
 				String next = Objects.requireNonNull(work().next());
 				this.now = Instant.ofEpochMilli(Objects.requireNonNull(work().steps.get(next)).end());
-				apply(new Wake(ID, next));
+				apply(Wake.of(ID, next, 0));
 			}
 			else {
 				worker = live(worker, kill);

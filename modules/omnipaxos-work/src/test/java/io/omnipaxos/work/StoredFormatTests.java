@@ -67,6 +67,9 @@ class StoredFormatTests {
 		assertThat(Names.ofPassed("tax")).isEqualTo("omnipaxos:passed tax");
 		assertThat(Names.FAILED_BRANCH).isEqualTo("omnipaxos:failed branch");
 		assertThat(Names.CAUSE_OF_UNDO).isEqualTo("omnipaxos:cause of undo");
+		assertThat(Names.ofWinner("quote")).isEqualTo("omnipaxos:first quote");
+		assertThat(Names.ofDeadline("1-a")).isEqualTo("omnipaxos:deadline 1-a");
+		assertThat(Names.ofRound("import", 2)).isEqualTo("import#2");
 		assertThat(Names.ofWakeUp(17)).isEqualTo("omnipaxos:release 17");
 		assertThat(Names.ofChild("order-17", "quote")).isEqualTo("order-17/quote");
 		assertThat(Names.ofChild("a".repeat(200), "quote")).isEqualTo("887f30b4-3b28-37f4-a9ac-cceee7d16e6c/quote");

@@ -139,6 +139,10 @@ final class WorkCluster implements AutoCloseable {
 		return this.runners.get(node).work();
 	}
 
+	WorkRunner runner(int node) {
+		return this.runners.get(node);
+	}
+
 	/** Lets time pass, once all nodes know what is scheduled. */
 	void pass(Duration time) {
 		nodes().flatMap((node) -> Replicated.allOn(node).stream())

@@ -148,7 +148,7 @@ class WorkTableTests {
 			.returns("attempt 10 failed: closed", WorkStatus::reason);
 		assertThat(reports(table).count()).containsEntry(State.STUCK, 1).containsEntry(State.WAITING, 0);
 
-		apply(table, turn, new Wake("a", "refund"));
+		apply(table, turn, Wake.of("a", "refund", 0));
 		assertThat(reports(table).count()).containsEntry(State.STUCK, 0).containsEntry(State.RUNNING, 1);
 	}
 

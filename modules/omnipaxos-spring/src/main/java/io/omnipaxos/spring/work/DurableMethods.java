@@ -85,6 +85,7 @@ public final class DurableMethods implements SmartInitializingSingleton, SmartLi
 			}
 			this.runners.getObject().add(bean, found.type(), method);
 		}
+		new CronMethods(this.beans).addTo(this.runners);
 		if (isUsed() && ClassUtils.isPresent("org.springframework.transaction.PlatformTransactionManager",
 				getClass().getClassLoader())) {
 			SpringTransactions created = new SpringTransactions(this.beans, this.runners.getObject());

@@ -1,7 +1,9 @@
 package io.omnipaxos.spring.work;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.StepStatus;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
@@ -166,13 +170,32 @@ final class StartRelay {
 				this.tables.steps(System.currentTimeMillis() - STEPS_KEPT.toMillis()).entrySet());
 		for (int from = 0; from < steps.size(); from += WorkTables.PAGE) {
 			Map<String, CompletableFuture<Boolean>> over = new LinkedHashMap<>();
+			Map<String, CompletableFuture<Boolean>> works = new HashMap<>();
 			steps.subList(from, Math.min(from + WorkTables.PAGE, steps.size()))
 				.forEach((step) -> over.put(step.getKey(),
-						this.runner.work().status(step.getValue()).thenApply(StartRelay::hasEnded)));
+						works.computeIfAbsent(step.getValue(), this::isPastOldSteps)));
 			finish(over, WorkTables::removeSteps);
 			// Callers may wait for their starts.
 			pass();
 		}
+	}
+
+	private CompletableFuture<Boolean> isPastOldSteps(String id) {
+		DurableWork work = this.runner.work();
+		return work.status(id)
+			.thenCompose((status) -> status.filter((found) -> found.state() == State.WAITING).isPresent()
+					? work.steps(id).thenApply(StartRelay::isLaterRound)
+					: CompletableFuture.completedFuture(hasEnded(status)));
+	}
+
+	/**
+	 * A workflow that restarts never ends. Its old rows are of earlier rounds if all its
+	 * steps are recent, and none is to be attempted again.
+	 */
+	private static boolean isLaterRound(List<StepStatus> steps) {
+		Instant oldest = Instant.now().minus(STEPS_KEPT);
+		return !steps.isEmpty() && steps.stream()
+			.allMatch((step) -> step.since().isAfter(oldest) && (step.attempts() == 0 || step.state() == State.DONE));
 	}
 
 	private static boolean hasEnded(Optional<WorkStatus> status) {

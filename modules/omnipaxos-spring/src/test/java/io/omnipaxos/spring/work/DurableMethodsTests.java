@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.work;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.micrometer.observation.ObservationRegistry;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -94,6 +96,17 @@ class DurableMethodsTests {
 			"DurableMethodsTests$Asynchronous,remove @Async", "DurableMethodsTests$OfARequest,Make it a singleton" })
 	void aMethodThatCannotWaitForDaysIsRefused(String bean, String reason) throws ClassNotFoundException {
 		this.context.register(Class.forName(getClass().getPackageName() + "." + bean));
+		assertThatIllegalStateException().isThrownBy(this.context::refresh).withMessageContaining(reason);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 3 * * *,UTC,1h,6 fields", "@daily,Mars,1h,Mars", "@daily,UTC,0s,five seconds",
+			"@daily,UTC,1h,Instant turn" })
+	void aScheduleThatCannotWorkIsRefused(String cron, String zone, String catchUp, String reason) {
+		this.context.getEnvironment()
+			.getPropertySources()
+			.addFirst(new MapPropertySource("test", Map.of("cron", cron, "zone", zone, "catch-up", catchUp)));
+		this.context.registerBean(WithSchedule.class);
 		assertThatIllegalStateException().isThrownBy(this.context::refresh).withMessageContaining(reason);
 	}
 
@@ -174,6 +187,15 @@ class DurableMethodsTests {
 		@Async
 		@Durable
 		void fulfil(String sku, Steps steps) {
+		}
+
+	}
+
+	static class WithSchedule {
+
+		@Durable
+		@Cron(value = "${cron}", zone = "${zone}", catchUp = "${catch-up}")
+		void close(String day, Steps steps) {
 		}
 
 	}

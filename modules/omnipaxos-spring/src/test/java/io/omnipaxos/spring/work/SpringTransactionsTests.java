@@ -27,6 +27,7 @@ import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.WorkRunner;
+import io.omnipaxos.work.WorkStatus;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -203,6 +204,18 @@ class SpringTransactionsTests {
 	void anArgumentThatNoEntryCanHoldIsRefusedBeforeTheCommit() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.transactions
 			.executeWithoutResult((status) -> get(this.work.start("large", Orders::fulfil, "x".repeat(2 << 20)))));
+	}
+
+	@Test
+	void theOldRowsOfAWorkflowThatRestartsAreRemoved() {
+		get(this.work.start("endless", Orders::renew, 1));
+		Awaitility.await()
+			.until(() -> get(this.work.status("endless")).orElseThrow().state() == WorkStatus.State.WAITING);
+		assertThat(this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0")).isEqualTo(2);
+
+		new StartRelay(WorkTables.of(this.manager, "default", false), this.runner).removeOldSteps();
+
+		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_step")).isEmpty();
 	}
 
 	@Test
@@ -430,6 +443,15 @@ class SpringTransactionsTests {
 
 	record Orders(JdbcTemplate jdbc, TransactionTemplate transactions, AtomicInteger attempts,
 			CompletableFuture<Integer> ended) {
+
+		@Durable
+		void renew(Integer round, Steps steps) {
+			if (round == 3) {
+				steps.await("go", Boolean.class);
+			}
+			steps.inTransaction().run("renew", String.class, (key) -> key);
+			steps.restart(round + 1);
+		}
 
 		@Durable
 		void bookLate(String guest, Steps steps) {

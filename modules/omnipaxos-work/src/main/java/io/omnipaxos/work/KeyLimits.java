@@ -1,0 +1,148 @@
+package io.omnipaxos.work;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.WorkerCommand.LimitKeys;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The limits of {@link Durable#perKey} in the {@link WorkTable}: a {@link Gate} for each
+ * key that has works. Keys are read from the stored arguments. So the order of the log
+ * decides, however a work was started, and a new limit includes the works in progress.
+ */
+final class KeyLimits {
+
+	private final Map<String, Keys> methods = new TreeMap<>();
+
+	/**
+	 * Returns the part of an argument that a path names. It is a null node if an object
+	 * on the way is null.
+	 */
+	static JsonNode find(String argument, String path) {
+		JsonNode node = Values.TREES.readTree(argument);
+		for (String name : path.isEmpty() ? new String[0] : path.split("\\.", -1)) {
+			node = node.isNull() ? node : node.path(name);
+		}
+		return node;
+	}
+
+	boolean has(LimitKeys limit) {
+		Keys keys = this.methods.get(limit.method());
+		return (keys != null) ? keys.path().equals(limit.path()) && keys.most() == limit.most() : limit.most() == 0;
+	}
+
+	/**
+	 * Works that have begun get places also beyond the limit, because they can't give
+	 * them back.
+	 */
+	void set(WorkTable table, LimitKeys limit, Applied at) {
+		if (has(limit)) {
+			return;
+		}
+		List<String> open = inOrder(table, limit.method());
+		List<String> queued = open.stream().filter((id) -> !holders(id, table.work(id)).isEmpty()).toList();
+		open.forEach((id) -> table.work(id).limitKey = null);
+		this.methods.remove(limit.method());
+		if (limit.most() > 0) {
+			Keys keys = new Keys(limit.path(), limit.most(), new HashMap<>());
+			this.methods.put(limit.method(), keys);
+			Set<String> waiting = Set.copyOf(queued);
+			for (String id : open) {
+				Gate gate = keys.gate(table.work(id));
+				((table.work(id).hasBegun() && !waiting.contains(id)) ? gate.running : gate.queue).add(id);
+			}
+			keys.gates().values().forEach((gate) -> gate.admit(limit.method(), at));
+		}
+		table.reassign(queued.stream().filter((id) -> table.work(id).state == State.WAITING).toList(), at);
+	}
+
+	/**
+	 * Returns the works of a method that are in progress, those of each present key in
+	 * their order.
+	 */
+	private List<String> inOrder(WorkTable table, String method) {
+		Stream<String> known = Stream.ofNullable(this.methods.get(method))
+			.flatMap((keys) -> new TreeMap<>(keys.gates()).values().stream())
+			.flatMap((gate) -> Stream.concat(gate.running.stream().sorted(), gate.queue.stream()));
+		Predicate<String> open = (id) -> {
+			Work work = table.work(id);
+			return work.method.equals(method) && !work.hasEnded() && work.state != State.FAILED;
+		};
+		// Those that were started before the first worker has joined are still in their
+		// order.
+		Stream<String> early = table.unassigned().stream().filter(open);
+		Stream<String> all = table.works()
+			.keySet()
+			.stream()
+			.filter(open)
+			.sorted(Comparator.<String>comparingLong((id) -> table.work(id).since).thenComparing((id) -> id));
+		return Stream.concat(known, Stream.concat(early, all)).distinct().toList();
+	}
+
+	/**
+	 * Returns whether a work may run, and queues it otherwise. One that is cancelled
+	 * before its first step needs no place.
+	 */
+	boolean passes(String id, Work work, Applied at) {
+		Keys keys = this.methods.get(work.method);
+		if (keys == null) {
+			return true;
+		}
+		Gate gate = keys.gate(work);
+		return gate.passes(id, work.cancelling && !work.hasBegun()) || gate.admit(work.method, at).contains(id);
+	}
+
+	/** Gives the place of a work to the next one with its key. */
+	void leave(WorkTable table, String id, Work work, Applied at) {
+		Keys keys = this.methods.get(work.method);
+		if (keys != null && work.limitKey != null) {
+			Gate gate = keys.gate(work);
+			gate.leave(id);
+			gate.admit(work.method, at).forEach((next) -> table.resume(next, table.work(next), at));
+			if (gate.running.isEmpty()) {
+				keys.gates().remove(work.limitKey);
+			}
+			work.limitKey = null;
+		}
+	}
+
+	/**
+	 * Returns the works for whose places one waits: none if it does not wait for its key.
+	 */
+	Set<String> holders(String id, Work work) {
+		Keys keys = this.methods.get(work.method);
+		Gate gate = (keys != null) ? keys.gates().get(work.limitKey) : null;
+		return (gate != null && gate.queue.contains(id)) ? new TreeSet<>(gate.running) : Set.of();
+	}
+
+	/**
+	 * The limit of one method, and its gates by the digests of their keys, which may be
+	 * long.
+	 */
+	private record Keys(String path, int most, Map<String, Gate> gates) {
+
+		Gate gate(Work work) {
+			if (work.limitKey == null) {
+				byte[] key = find(work.argument, this.path).toString().getBytes(StandardCharsets.UTF_8);
+				work.limitKey = UUID.nameUUIDFromBytes(key).toString();
+			}
+			Gate gate = this.gates.computeIfAbsent(work.limitKey, (first) -> new Gate());
+			gate.atOnce = this.most;
+			return gate;
+		}
+
+	}
+
+}

@@ -1,0 +1,36 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A step throws this to choose the pause before its next attempt, such as the one in a
+ * {@code Retry-After} header. The attempt counts as failed.
+ *
+ * @since 0.1.0
+ */
+public class RetryAfterException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	private final Duration pause;
+
+	/**
+	 * Creates an exception.
+	 * @param pause time until the next attempt; none if it is negative, and a hundred
+	 * years at most
+	 * @param cause what has failed, or {@code null}
+	 */
+	public RetryAfterException(Duration pause, @Nullable Throwable cause) {
+		super("The next attempt follows after " + pause, cause);
+		this.pause = Collections.min(List.of(pause.isNegative() ? Duration.ZERO : pause, Options.LONGEST));
+	}
+
+	Duration pause() {
+		return this.pause;
+	}
+
+}

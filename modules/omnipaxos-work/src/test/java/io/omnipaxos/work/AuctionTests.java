@@ -1,0 +1,23 @@
+package io.omnipaxos.work;
+
+import java.util.stream.LongStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+/** Seeded histories of an {@link Auction}. */
+class AuctionTests {
+
+	private static final int SEEDS = Integer.getInteger("omnipaxos.auctions", 30);
+
+	@Test
+	void noMessageIsLostEachLoserIsUndoneAndProgressNeverGoesBack() {
+		LongStream.range(0, SEEDS).forEach((seed) -> {
+			Auction auction = new Auction(seed);
+			assertThatCode(auction::live).as(() -> "Seed %s:%n%s".formatted(seed, auction.history()))
+				.doesNotThrowAnyException();
+		});
+	}
+
+}
