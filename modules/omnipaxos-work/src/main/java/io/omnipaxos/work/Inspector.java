@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.Diagnosis.Trouble;
@@ -35,6 +37,8 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 	private static final int IN_ONE_QUERY = 500;
 
 	private static final int CHANGES_AT_ONCE = 100;
+
+	private static final int MINUTES = 60;
 
 	@Override
 	public CompletableFuture<List<Cause>> causes(int most) {
@@ -59,6 +63,27 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 		return new Cause(first.cause(), first.reason(), first.line(),
 				group.stream().map((one) -> one.status().method()).distinct().sorted().toList(), failed, stuck,
 				group.size() - failed - stuck, first.since(), first.status().id());
+	}
+
+	@Override
+	public CompletableFuture<Map<String, Ends>> ends() {
+		return this.calls.readLocal((reports) -> reports.table().kept(reports.now()).toList())
+			.thenCompose((ids) -> readEach(ids,
+					(reports, id) -> Optional.of(reports.table().work(id))
+						.map((one) -> Map.entry(one.state, TimeUnit.MILLISECONDS.toMinutes(one.since)))))
+			.thenApply((all) -> Stream.of(State.DONE, State.CANCELLED)
+				.collect(Collectors.toMap(State::name, (state) -> count(
+						all.stream().filter((end) -> end.getKey() == state).map(Map.Entry::getValue).toList()))));
+	}
+
+	private Ends count(List<Long> minutes) {
+		long now = TimeUnit.MILLISECONDS.toMinutes(this.setup.clock.millis());
+		Map<Long, Integer> counts = minutes.stream()
+			.collect(Collectors.toMap((minute) -> minute, (minute) -> 1, Integer::sum));
+		return new Ends(minutes.size(),
+				LongStream.rangeClosed(now - MINUTES + 1, now)
+					.mapToObj((minute) -> counts.getOrDefault(minute, 0))
+					.toList());
 	}
 
 	@Override

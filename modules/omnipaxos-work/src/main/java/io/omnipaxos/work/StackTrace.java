@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StackTrace(@Nullable String line, List<List<String>> frames) {
 
-	/** Below so many frames, only those of the application are kept. */
+	/** So many frames are kept of the libraries that the application has called. */
 	private static final int TOP_FRAMES = 8;
 
 	private static final int MAX_LINES = 30;
@@ -56,11 +56,11 @@ record StackTrace(@Nullable String line, List<List<String>> frames) {
 
 	private static List<String> shorten(List<StackTraceElement> stack, Predicate<StackTraceElement> own) {
 		List<String> lines = new ArrayList<>();
+		long top = stack.stream().limit(TOP_FRAMES).takeWhile(own.negate()).count();
 		int omitted = 0;
 		for (int depth = 0; depth < stack.size(); depth++) {
 			StackTraceElement frame = stack.get(depth);
-			boolean top = depth < TOP_FRAMES && (depth == 0 || !frame.getClassName().startsWith(LIBRARY + "work."));
-			if (lines.size() < MAX_LINES && (top || own.test(frame))) {
+			if (lines.size() < MAX_LINES && (depth < top || own.test(frame))) {
 				addOmitted(lines, omitted);
 				omitted = 0;
 				lines.add("at " + describe(frame));

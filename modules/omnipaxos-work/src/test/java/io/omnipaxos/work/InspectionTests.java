@@ -67,6 +67,9 @@ class InspectionTests {
 		List.of("a", "b").forEach((id) -> this.cluster.await(id, State.CANCELLED));
 		this.cluster.await("c", State.DONE);
 		assertThat(answer(inspection(0).causes(10))).isEmpty();
+		Inspection.Ends cancelled = answer(inspection(0).ends()).get("CANCELLED");
+		assertThat(cancelled.minutes().stream().mapToInt((count) -> count).sum()).isEqualTo(cancelled.total())
+			.isEqualTo(2);
 	}
 
 	@Test

@@ -48,16 +48,16 @@ class ConsoleManagementConfiguration {
 
 	@Bean
 	ServletRegistrationBean<ConsoleServlet> omniPaxosConsole(OmniPaxosNode node, ClusterReports reports,
-			OmniPaxosEndpoint endpoint, OmniPaxosConsoleProperties console, ObjectProvider<EntryType<?>> types,
-			PathMappedEndpoints endpoints, DispatcherServletPath mvc, EndpointAccessResolver access) {
+			Inventory inventory, OmniPaxosEndpoint endpoint, OmniPaxosConsoleProperties console,
+			ObjectProvider<EntryType<?>> types, PathMappedEndpoints endpoints, DispatcherServletPath mvc,
+			EndpointAccessResolver access) {
 		boolean writable = access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED;
 		EntryPages entries = console.showEntries() ? new EntryPages(types.stream().toList(), PATIENCE) : null;
 		// Below the path of Spring MVC, like the endpoint. Otherwise, security rules for
 		// the endpoint would not apply.
 		String path = mvc.getRelativePath(endpoints.getPath(ENDPOINT) + "/console");
-		ServletRegistrationBean<ConsoleServlet> registration = new ServletRegistrationBean<>(
-				new ConsoleServlet(node, reports, endpoint, entries, writable, works(path, endpoints, mvc, access)),
-				path + "/*");
+		ServletRegistrationBean<ConsoleServlet> registration = new ServletRegistrationBean<>(new ConsoleServlet(node,
+				reports, inventory, endpoint, entries, writable, works(path, endpoints, mvc, access)), path + "/*");
 		registration.setName("omniPaxosConsole");
 		logger.info("The console of the cluster is at {}", path);
 		return registration;

@@ -10,8 +10,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param drained whether it has handed over the leadership
  * @param log one of its logs, or {@code null} if it does not have that
+ * @param problems those of all its logs and listeners, or {@code null} if the node does
+ * not report them
  */
-record ConsoleReport(boolean drained, @Nullable LogSummary log) {
+record ConsoleReport(boolean drained, @Nullable LogSummary log, @Nullable List<Problem> problems) {
+
+	/**
+	 * What blocks a log or a listener, or what health warns of.
+	 *
+	 * @param listener name of the listener, or {@code null} for the log itself
+	 * @param code the code of health, or the condition of the listener
+	 * @param severe false for a warning or a pause
+	 */
+	record Problem(String log, @Nullable String listener, String code, String reason, boolean severe) {
+	}
 
 	/**
 	 * One log.

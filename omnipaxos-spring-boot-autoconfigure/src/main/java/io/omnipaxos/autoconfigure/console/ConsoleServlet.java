@@ -7,6 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
+import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.server.InstanceReport;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -16,13 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-
-import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
-import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
-import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.server.InstanceReport;
 
 /** Serves the page, its data, and its operations. */
 final class ConsoleServlet extends HttpServlet {
@@ -42,6 +41,8 @@ final class ConsoleServlet extends HttpServlet {
 
 	private final transient ClusterReports reports;
 
+	private final transient Inventory inventory;
+
 	private final transient OmniPaxosEndpoint endpoint;
 
 	private final transient @Nullable EntryPages entries;
@@ -54,15 +55,17 @@ final class ConsoleServlet extends HttpServlet {
 	 * Creates the servlet.
 	 * @param node node that serves it
 	 * @param reports reports of the nodes
+	 * @param inventory what the application has
 	 * @param endpoint executes the operations
 	 * @param entries reads entries, or {@code null} if they must not be shown
 	 * @param writable whether operations are allowed
 	 * @param works where the page finds the works of durable methods, or {@code null}
 	 */
-	ConsoleServlet(OmniPaxosNode node, ClusterReports reports, OmniPaxosEndpoint endpoint, @Nullable EntryPages entries,
-			boolean writable, @Nullable Works works) {
+	ConsoleServlet(OmniPaxosNode node, ClusterReports reports, Inventory inventory, OmniPaxosEndpoint endpoint,
+			@Nullable EntryPages entries, boolean writable, @Nullable Works works) {
 		this.node = node;
 		this.reports = reports;
+		this.inventory = inventory;
 		this.endpoint = endpoint;
 		this.entries = entries;
 		this.writable = writable;
@@ -82,6 +85,7 @@ final class ConsoleServlet extends HttpServlet {
 		switch (path) {
 			case "/" -> file("index.html", response);
 			case "/cluster" -> json(200, cluster(request), response);
+			case "/inventory" -> json(200, this.inventory.take(), response);
 			case "/entries" -> entries(request, response);
 			default -> file(path.substring(1), response);
 		}
@@ -204,7 +208,8 @@ final class ConsoleServlet extends HttpServlet {
 			case "take-back" -> this.endpoint.change(visitor, null, null, null, wish.node(), null, null);
 			case "add" -> this.endpoint.change(visitor, null, null, null, null, newcomer(wish), null);
 			case "remove" -> this.endpoint.change(visitor, null, null, null, null, null, text(wish.node()));
-			default -> this.endpoint.operate(visitor, wish.log(), operation, wish.node(), wish.index());
+			default ->
+				this.endpoint.operate(visitor, wish.log(), operation, wish.node(), wish.index(), wish.listener());
 		};
 	}
 
@@ -254,7 +259,7 @@ final class ConsoleServlet extends HttpServlet {
 	}
 
 	private record Wish(@Nullable String operation, String log, @Nullable Long node, @Nullable Long index,
-			@Nullable String address) {
+			@Nullable String address, @Nullable String listener) {
 	}
 
 }

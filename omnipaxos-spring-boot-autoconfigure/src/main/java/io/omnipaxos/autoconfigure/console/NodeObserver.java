@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.console.ConsoleReport.Follower;
 import io.omnipaxos.autoconfigure.console.ConsoleReport.LogSummary;
+import io.omnipaxos.autoconfigure.console.ConsoleReport.Problem;
 import io.omnipaxos.autoconfigure.internal.Lookout;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.LearnerStatus;
@@ -30,6 +31,8 @@ final class NodeObserver extends Lookout {
 	private static final int LOOKS_PER_SAMPLE = LogHistory.PERIOD_MILLIS / LOOK_MILLIS;
 
 	private static final int FOLLOWERS = 25;
+
+	private static final int PROBLEMS = 12;
 
 	private static final int MAX_TEXT = 400;
 
@@ -81,7 +84,26 @@ final class NodeObserver extends Lookout {
 			.findFirst()
 			.map(this::report)
 			.orElse(null);
-		return new ConsoleReport(this.node.isDrained(), report);
+		return new ConsoleReport(this.node.isDrained(), report,
+				this.node.logs()
+					.stream()
+					.flatMap(this::problems)
+					.sorted(Comparator.comparing((problem) -> !problem.severe()))
+					.limit(PROBLEMS)
+					.toList());
+	}
+
+	private Stream<Problem> problems(ReplicatedLog<?> log) {
+		Stream<Problem> own = Stream.ofNullable(this.health.reason(log))
+			.map((reason) -> new Problem(log.name(), null, reason.code().toString(), cut(reason.text()),
+					reason.code().isDown()));
+		return Stream.concat(own,
+				log.subscriptions()
+					.stream()
+					.filter((status) -> status.reason() != null)
+					.map((status) -> new Problem(log.name(), cut(status.name()), status.condition().name(),
+							cut(String.valueOf(status.reason())),
+							status.condition() != SubscriptionStatus.Condition.PAUSED)));
 	}
 
 	private LogSummary report(ReplicatedLog<?> log) {
@@ -134,7 +156,7 @@ final class NodeObserver extends Lookout {
 		return (text != null) ? cut(text) : null;
 	}
 
-	private static String cut(String text) {
+	static String cut(String text) {
 		return (text.length() > MAX_TEXT) ? text.substring(0, MAX_TEXT) + " …" : text;
 	}
 

@@ -8,7 +8,9 @@ import io.omnipaxos.autoconfigure.actuate.OmniPaxosHealthContributorAutoConfigur
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -50,6 +52,20 @@ public final class OmniPaxosConsoleAutoConfiguration {
 	@ConditionalOnBean(OmniPaxosEndpoint.class)
 	ClusterReports omniPaxosClusterReports(OmniPaxosNode node, NodeObserver observer) {
 		return new ClusterReports(node, observer);
+	}
+
+	@Bean
+	@ConditionalOnBean(OmniPaxosEndpoint.class)
+	Listeners omniPaxosConsoleListeners(OmniPaxosNode node,
+			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ListableBeanFactory beans) {
+		return new Listeners(node, scheduler, beans);
+	}
+
+	@Bean
+	@ConditionalOnBean(OmniPaxosEndpoint.class)
+	Inventory omniPaxosConsoleInventory(OmniPaxosNode node, Listeners listeners, ConfigurableListableBeanFactory beans,
+			OmniPaxosConsoleProperties console) {
+		return new Inventory(node, listeners, beans, console.showEntries());
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,6 +24,13 @@ import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Inspection;
+import io.omnipaxos.work.internal.Inspection.Cause;
+import io.omnipaxos.work.internal.Inspection.Expectation;
+import io.omnipaxos.work.internal.Inspection.Listing;
+import io.omnipaxos.work.internal.Inspection.Selection;
+import io.omnipaxos.work.internal.WorkDetails;
+import io.omnipaxos.work.internal.WorkRow;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +55,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
-		DurableWorkEndpoint.One.class })
+		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
@@ -55,6 +63,12 @@ public class DurableWorkEndpoint {
 	private static final int SHOWN = 100;
 
 	private static final int MAX_PAGE = 1000;
+
+	private static final int MAX_OFFSET = 10_000_000;
+
+	private static final Set<String> OF_ONE = Set.of("retry", "cancel", "answer", "send");
+
+	private static final String OPERATIONS = "The operation must be 'retry', 'cancel', 'answer', 'send', 'retry-all' or 'cancel-all'";
 
 	/** Keeps the digits of decimal numbers. */
 	static final JsonMapper JSON = JsonMapper.builder()
@@ -70,9 +84,16 @@ public class DurableWorkEndpoint {
 
 	private final DurableMethods methods;
 
+	private final boolean showsValues;
+
 	/** Creates an endpoint for the durable methods of an application. */
 	public DurableWorkEndpoint(DurableMethods methods) {
+		this(methods, false);
+	}
+
+	DurableWorkEndpoint(DurableMethods methods, boolean showsValues) {
 		this.methods = methods;
+		this.showsValues = showsValues;
 	}
 
 	/**
@@ -92,7 +113,6 @@ public class DurableWorkEndpoint {
 	 * @param after last id of the previous page
 	 * @param limit size of the page, 100 by default
 	 */
-	@ReadOperation
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
 			@Nullable String after, @Nullable Integer limit) {
@@ -113,6 +133,44 @@ public class DurableWorkEndpoint {
 		});
 	}
 
+	/**
+	 * Returns the same for the parameters of a request, or another view.
+	 * @param view {@code causes} for the failures by their causes, or {@code latest} for
+	 * the workflows in the order of their starts, the latest first
+	 * @param cause key of one of those causes, which implies the view {@code latest}
+	 * @param offset how many workflows of that view to skip
+	 */
+	@ReadOperation
+	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String after, @Nullable String limit, @Nullable String view, @Nullable String cause,
+			@Nullable String offset) {
+		try {
+			Integer size = (id == null) ? WorkParameters.number("limit", limit, 1, MAX_PAGE) : null;
+			if (id != null || (view == null && cause == null)) {
+				return find(id, WorkParameters.state(state), method, prefix, step, after, size);
+			}
+			Selection selection = WorkParameters.selection(state, method, prefix, step, cause);
+			int skipped = Objects.requireNonNullElse(WorkParameters.number("offset", offset, 0, MAX_OFFSET), 0);
+			int most = Objects.requireNonNullElse(size, SHOWN);
+			return switch (Objects.requireNonNullElse(view, "latest")) {
+				case "causes" -> !selection.equals(Selection.ALL) ? invalid("The view 'causes' takes no filter")
+						: read((work) -> new Causes(await(work.count()), await(inspection(work).causes(most)),
+								await(inspection(work).ends())));
+				case "latest" -> (after != null) ? invalid("The view 'latest' takes an 'offset', and no 'after'")
+						: read((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
+				default -> invalid("The 'view' must be 'causes' or 'latest'");
+			};
+		}
+		catch (WorkParameters.Invalid ex) {
+			return invalid(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private static Inspection inspection(DurableWork work) {
+		return ((Inspection.Source) work).inspection();
+	}
+
 	private @Nullable WebEndpointResponse<? extends OperationResponseBody> read(
 			Function<DurableWork, OperationResponseBody> query) {
 		DurableWork work = this.methods.work();
@@ -128,7 +186,6 @@ public class DurableWorkEndpoint {
 	}
 
 	private static Map<State, List<WorkStatus>> overview(DurableWork work) {
-		// The console shows them in this order.
 		Map<State, List<WorkStatus>> works = new LinkedHashMap<>();
 		for (State state : List.of(State.FAILED, State.STUCK, State.WAITING, State.RUNNING)) {
 			works.put(state, await(work.list(state, SHOWN)));
@@ -136,9 +193,10 @@ public class DurableWorkEndpoint {
 		return works;
 	}
 
-	private static One one(DurableWork work, String id) {
+	private One one(DurableWork work, String id) {
 		List<WorkStatus> found = await(work.status(id)).stream().toList();
-		return new One(await(work.count()), byState(found), found.isEmpty() ? List.of() : await(work.steps(id)));
+		return new One(await(work.count()), byState(found), found.isEmpty() ? List.of() : await(work.steps(id)),
+				await(inspection(work).details(id, this.showsValues)).orElse(null));
 	}
 
 	private static Map<State, List<WorkStatus>> byState(List<WorkStatus> works) {
@@ -166,27 +224,64 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Changes a workflow, or retries those that a filter selects.
-	 * @param operation {@code retry}, {@code cancel}, {@code answer}, {@code send} or
-	 * {@code retry-all}
+	 * Changes a workflow, or those that a filter selects.
+	 * @param operation {@code retry}, {@code cancel}, {@code answer}, {@code send},
+	 * {@code retry-all} or {@code cancel-all}
 	 * @param name name of the answer or message
 	 * @param value the answer or message: a string, a number or a boolean
 	 * @param json the answer or message as the text of its JSON, instead of the value
 	 * @param messageId lets a message be sent again without being stored twice
 	 */
-	@WriteOperation
 	public @Nullable WebEndpointResponse<OperationAnswer> change(String operation, @Nullable String id,
 			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step) {
-		if (operation.equals("retry-all") != (id == null)) {
-			return invalid("'retry-all' has no 'id', and all other operations need one");
-		}
 		if (id == null) {
-			return write(operation, (work) -> done(
-					"Workflows that continue: " + await(work.retry(filter(state, method, prefix, step)))));
+			return changeAll(operation,
+					WorkParameters.selection((state != null) ? state.name() : null, method, prefix, step, null));
+		}
+		if (operation.equals("retry-all") || operation.equals("cancel-all")) {
+			return invalid("'%s' has no 'id'. Select workflows with 'prefix'".formatted(operation));
 		}
 		return write(operation,
 				(work) -> operate(work, id, operation, name, (json != null) ? parse(json) : value, messageId));
+	}
+
+	/**
+	 * Does the same for the parameters of a request.
+	 * @param cause selects the workflows that fail with the cause of this key
+	 */
+	@WriteOperation
+	public @Nullable WebEndpointResponse<OperationAnswer> change(@Nullable String operation, @Nullable String id,
+			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String cause) {
+		if (operation == null) {
+			return invalid(OPERATIONS);
+		}
+		try {
+			return (id == null && cause != null)
+					? changeAll(operation, WorkParameters.selection(state, method, prefix, step, cause))
+					: change(operation, id, name, value, json, messageId, WorkParameters.state(state), method, prefix,
+							step);
+		}
+		catch (WorkParameters.Invalid ex) {
+			return invalid(String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Actuator drops a misspelt field, so no workflows are cancelled without a filter.
+	 */
+	private @Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
+		return switch (operation) {
+			case "retry-all" -> write(operation,
+					(work) -> done("Workflows that continue: " + await(inspection(work).retry(selection))));
+			case "cancel-all" -> selection.equals(Selection.ALL)
+					? invalid("'cancel-all' needs a 'state', 'method', 'prefix', 'step' or 'cause'")
+					: write(operation, (work) -> done(
+							"Workflows that are being undone: " + await(inspection(work).cancel(selection))));
+			default -> invalid(OF_ONE.contains(operation) ? "'%s' needs an 'id'".formatted(operation) : OPERATIONS);
+		};
 	}
 
 	private static @Nullable JsonNode parse(String json) {
@@ -220,27 +315,33 @@ public class DurableWorkEndpoint {
 		return switch (operation) {
 			case "retry" -> answer(work.retry(id), "The workflow continues");
 			case "cancel" -> answer(work.cancel(id), "The workflow is being undone");
-			case "answer",
-					"send" ->
-				(name == null || value == null) ? refuse("'%s' needs a 'name' and a 'value'".formatted(operation))
-						: operation
-							.equals("answer")
-									? delivered(work.answer(id, name, value), "answer", "has another one")
-									: delivered(
-											work.send(id, name, value,
-													Objects.requireNonNullElse(messageId,
-															UUID.randomUUID().toString())),
-											"message", "is being undone");
-			default -> refuse("The operation must be 'retry', 'cancel', 'answer', 'send' or 'retry-all'");
+			case "answer", "send" -> {
+				if (name == null || value == null) {
+					yield refuse("'%s' needs a 'name' and a 'value'".formatted(operation));
+				}
+				yield deliver(work, id, operation.equals("answer"), name, value, messageId);
+			}
+			default -> refuse(OPERATIONS);
 		};
 	}
 
-	private static WebEndpointResponse<OperationAnswer> delivered(CompletableFuture<Boolean> future, String what,
-			String otherwise) {
-		return await(future) ? done("The workflow has the " + what)
-				: refuse(("The %s does not count. The workflow %s, no longer waits, or waits for another type, which"
-						+ " the log names")
-					.formatted(what, otherwise));
+	private static WebEndpointResponse<OperationAnswer> deliver(DurableWork work, String id, boolean isAnswer,
+			String name, Object value, @Nullable String messageId) {
+		String what = isAnswer ? "answer" : "message";
+		Expectation expected = await(inspection(work).expectation(id, name));
+		if (expected.meant() != null) {
+			return refuse(
+					"The workflow waits for '%s', and not for '%s'. Correct the name, or repeat this once it waits for that"
+						.formatted(expected.meant(), name));
+		}
+		if (!await(isAnswer ? work.answer(id, name, value)
+				: work.send(id, name, value, Objects.requireNonNullElse(messageId, UUID.randomUUID().toString())))) {
+			return refuse(("The %s does not count. The workflow %s, no longer waits, or waits for another type, which"
+					+ " the log names")
+				.formatted(what, isAnswer ? "has another one" : "is being undone"));
+		}
+		return done(expected.known() ? "The workflow has the " + what
+				: "The workflow does not wait for '%s'. The %s is kept in case it does later".formatted(name, what));
 	}
 
 	private static WebEndpointResponse<OperationAnswer> answer(CompletableFuture<Void> future, String done) {
@@ -295,8 +396,22 @@ public class DurableWorkEndpoint {
 	}
 
 	/** A workflow with its steps. */
-	record One(Map<State, Integer> count, Map<State, List<WorkStatus>> works,
-			List<StepStatus> steps) implements OperationResponseBody {
+	record One(Map<State, Integer> count, Map<State, List<WorkStatus>> works, List<StepStatus> steps,
+			@Nullable WorkDetails details) implements OperationResponseBody {
+	}
+
+	/** The present failures, by their causes, and how the other workflows have ended. */
+	record Causes(Map<State, Integer> count, List<Cause> causes,
+			Map<String, Inspection.Ends> ended) implements OperationResponseBody {
+	}
+
+	/** A page of the selected workflows, and the number of all. */
+	record Latest(int total, List<WorkRow> works) implements OperationResponseBody {
+
+		Latest(Listing listing) {
+			this(listing.total(), listing.rows());
+		}
+
 	}
 
 }

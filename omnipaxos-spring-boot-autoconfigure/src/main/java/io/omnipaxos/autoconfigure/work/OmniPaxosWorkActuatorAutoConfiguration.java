@@ -1,8 +1,10 @@
 package io.omnipaxos.autoconfigure.work;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
 import io.omnipaxos.spring.work.DurableMethods;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,8 +33,9 @@ public final class OmniPaxosWorkActuatorAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		@ConditionalOnAvailableEndpoint
-		DurableWorkEndpoint omniPaxosWorkEndpoint(DurableMethods methods) {
-			return new DurableWorkEndpoint(methods);
+		DurableWorkEndpoint omniPaxosWorkEndpoint(DurableMethods methods,
+				ObjectProvider<OmniPaxosConsoleProperties> console) {
+			return new DurableWorkEndpoint(methods, console.stream().anyMatch(OmniPaxosConsoleProperties::showEntries));
 		}
 
 		@Configuration(proxyBeanMethods = false)

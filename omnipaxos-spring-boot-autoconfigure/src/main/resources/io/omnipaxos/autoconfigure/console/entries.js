@@ -4,9 +4,9 @@ import { request } from './request.js';
 let shown = null;
 
 /** The log itself: asked for by the user, and left alone until then. */
-export function entries(place, cluster) {
+export function entries(place, cluster, isWanted) {
 	const log = cluster.log;
-	const wanted = cluster.showsEntries ? log : null;
+	const wanted = isWanted && cluster.showsEntries ? log : null;
 	if (shown === wanted) {
 		return;
 	}

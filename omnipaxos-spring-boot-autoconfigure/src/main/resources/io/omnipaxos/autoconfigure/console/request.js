@@ -14,5 +14,16 @@ export async function request(path, { headers, ...options } = {}) {
 		return body;
 	}
 	const denied = answer.ok || answer.status === 401 || answer.status === 403;
-	throw new Error(body?.message ?? body?.reason ?? (denied ? DENIED : `This node answers with ${answer.status}.`));
+	throw new Error(body?.message ?? body?.reason ?? (denied ? DENIED : `This instance answers with ${answer.status}.`));
+}
+
+/** Reads something that the page shows; returns `{ failure }` if that is not possible. */
+export async function read(path, query = {}) {
+	try {
+		return await request(`${path}?${new URLSearchParams(query)}`, { signal: AbortSignal.timeout(10000) });
+	}
+	catch (failure) {
+		return { failure: failure.name === 'Error' ? failure.message
+			: 'This instance does not answer. The page continues when it does; every other instance has the same page.' };
+	}
 }

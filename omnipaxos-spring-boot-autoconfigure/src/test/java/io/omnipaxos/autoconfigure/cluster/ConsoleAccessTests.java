@@ -52,7 +52,8 @@ class ConsoleAccessTests {
 
 	private static final String LEAD = "{\"operation\":\"lead\",\"log\":\"keyValue\",\"node\":1}";
 
-	private static final List<String> PATHS = List.of("", "/", "/console.js", "/cluster", "/entries?log=keyValue");
+	private static final List<String> PATHS = List.of("", "/", "/console.js", "/cluster", "/inventory",
+			"/entries?log=keyValue");
 
 	private final HttpClient http = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
 

@@ -42,7 +42,7 @@ class ClusterReportsTests {
 			there.exchange().answer("report", (from, question) -> {
 				questions.incrementAndGet();
 				return CompletableFuture
-					.completedFuture(JsonMapper.shared().writeValueAsBytes(new ConsoleReport(true, null)));
+					.completedFuture(JsonMapper.shared().writeValueAsBytes(new ConsoleReport(true, null, null)));
 			});
 			NodeObserver observer = new NodeObserver(here, this.scheduler, new LeaderChanges(), new NodeHealth(here));
 			ClusterReports reports = new ClusterReports(here, observer);
@@ -61,7 +61,7 @@ class ClusterReportsTests {
 
 			Awaitility.await()
 				.untilAsserted(() -> assertThat(reports.gather("words")).element(1)
-					.returns(new ConsoleReport(true, null), ClusterReports.Entry::report));
+					.returns(new ConsoleReport(true, null, null), ClusterReports.Entry::report));
 		}
 	}
 

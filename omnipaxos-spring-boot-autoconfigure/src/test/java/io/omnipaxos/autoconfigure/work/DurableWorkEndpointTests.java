@@ -106,6 +106,11 @@ class DurableWorkEndpointTests {
 
 		assertThat(post(Map.of("id", "broken", "operation", "retry")).body()).contains("The workflow continues");
 		awaitStatus("broken", "FAILED", "java.lang.IllegalStateException: it is broken");
+		assertThat(get("broken")).contains("Orders.fulfil(DurableWorkEndpointTests.java:").doesNotContain("\\\"broken");
+		List<String> causes = JsonPath.read(send(HttpRequest.newBuilder(uri("?view=causes"))).body(),
+				"$.causes[?(@.example == 'broken')].key");
+		assertThat(post(Map.of("operation", "cancel-all", "cuase", causes.get(0))).body()).contains("needs a 'state'");
+		assertThat(post(Map.of("operation", "cancel-all", "cause", causes.get(0))).body()).contains("being undone: 1");
 		assertThat(post(Map.of("id", "broken", "operation", "cancel")).body()).contains("The workflow is being undone");
 		awaitStatus("broken", "CANCELLED", "it was cancelled");
 	}
@@ -179,7 +184,7 @@ class DurableWorkEndpointTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			retry  | 409 | There is no workflow 'none'
-			dance  | 409 | The operation must be 'retry', 'cancel', 'answer', 'send' or 'retry-all'
+			dance  | 409 | The operation must be 'retry', 'cancel', 'answer', 'send', 'retry-all' or 'cancel-all'
 			answer | 409 | 'answer' needs a 'name' and a 'value'
 			       | 400 |
 			""")
@@ -190,6 +195,33 @@ class DurableWorkEndpointTests {
 		assertThat(answer.statusCode()).isEqualTo(status);
 		assertThat(answer.body()).contains((reason != null) ? reason : "");
 		assertThat(JsonPath.<Map<?, ?>>read(get("none"), "$.works")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			state=nonsense        | 'state' must be one of [running, waiting,
+			limit=many            | 'limit' must be 1 to 1000
+			view=all              | 'view' must be
+			view=latest&offset=-1 | 'offset' must be
+			""")
+	void aWrongParameterIsNamed(String query, String reason) throws Exception {
+		HttpResponse<String> answer = send(HttpRequest.newBuilder(uri("?" + query)));
+		assertThat(answer.statusCode()).isEqualTo(400);
+		assertThat(answer.body()).contains(reason);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			aproval    | 409 | waits for 'approval', and not for 'aproval'
+			Approvla   | 409 | waits for 'approval'
+			approval-2 | 200 | does not wait for 'approval-2'
+			""")
+	void anAnswerWithAnUnknownNameIsNotConfirmed(String name, int status, String text) throws Exception {
+		start(name, "book");
+		awaitStatus(name, "WAITING", "waits for an answer");
+		HttpResponse<String> answer = post(Map.of("id", name, "operation", "answer", "name", name, "value", true));
+		assertThat(answer.statusCode()).isEqualTo(status);
+		assertThat(answer.body()).contains(text);
 	}
 
 	@Test

@@ -1,6 +1,8 @@
 package io.omnipaxos.node.lock;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +20,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.inspect.HeldLocks;
 import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.lock.Countdown.Clock;
 import io.omnipaxos.node.lock.LockTable.EndLease;
@@ -32,7 +35,7 @@ import io.omnipaxos.node.state.StateUnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /** Requests locks from the cluster, and repeats the request while they are taken. */
-final class DefaultClusterLocks implements ClusterLocks {
+final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 
 	static final StateType<LockTable> TYPE = StateType
 		.of(LockTable.class, Take.class, Renew.class, Extend.class, Release.class, EndLease.class, EndSession.class)
@@ -119,6 +122,12 @@ final class DefaultClusterLocks implements ClusterLocks {
 	public CompletableFuture<Void> whenHeldElsewhere(String name) {
 		check(name);
 		return this.others.whenHeld(name);
+	}
+
+	@Override
+	public CompletableFuture<List<Held>> held() {
+		Map<Long, Boolean> own = new HashMap<>();
+		return this.table.readLocal((all) -> all.held((number) -> own.computeIfAbsent(number, this::isOwn)));
 	}
 
 	private boolean isOwn(long session) {

@@ -3,11 +3,13 @@ package io.omnipaxos.node.lock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
+import io.omnipaxos.node.internal.inspect.HeldLocks;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 
@@ -36,6 +38,13 @@ final class LockTable {
 	boolean isHeldByOther(String name, LongPredicate own, long since) {
 		Grant held = this.grants.get(name);
 		return held != null && !own.test(held.session()) && this.renewals.getOrDefault(held.session(), -1L) >= since;
+	}
+
+	List<HeldLocks.Held> held(LongPredicate own) {
+		return this.grants.entrySet().stream().map((lock) -> {
+			Grant grant = lock.getValue();
+			return new HeldLocks.Held(lock.getKey(), grant.session(), own.test(grant.session()), grant.since());
+		}).toList();
 	}
 
 	boolean isFree(String name) {

@@ -1,11 +1,13 @@
 package io.omnipaxos.node.state;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.internal.follow.LogSubscription;
+import io.omnipaxos.node.internal.inspect.EffectBacklogs;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Pause;
 import org.slf4j.Logger;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> type of the state
  */
 record LiveEffects<S>(LiveState<S> state, CommandTypes<S> types, DefaultReplicatedLog<byte[]> log, EffectNeeds needs,
-		Submissions<S> submissions) implements StateEffects<S> {
+		Submissions<S> submissions) implements StateEffects<S>, EffectBacklogs {
 
 	private static final Logger logger = LoggerFactory.getLogger(LiveEffects.class);
 
@@ -59,6 +61,11 @@ record LiveEffects<S>(LiveState<S> state, CommandTypes<S> types, DefaultReplicat
 					? this.needs.awaitGone(effect).thenCompose((gone) -> this.submissions.forget(effect))
 					: CompletableFuture.failedFuture(new IllegalArgumentException(
 							"The state has no effect '%s', but %s".formatted(effect, known))));
+	}
+
+	@Override
+	public CompletableFuture<List<Backlog>> backlogs() {
+		return this.state.now((machine) -> machine.open().backlogs());
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
+import io.omnipaxos.node.internal.inspect.EffectBacklogs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -148,6 +149,14 @@ final class OpenEvents {
 	Stream<Published> of(String effect, long end) {
 		Need need = this.needs.get(effect);
 		return (need != null) ? need.open.headMap(new Scheduled.Id(end, 0)).values().stream() : Stream.empty();
+	}
+
+	List<EffectBacklogs.Backlog> backlogs() {
+		return this.needs.entrySet().stream().map((need) -> {
+			TreeMap<Scheduled.Id, Published> open = need.getValue().open;
+			return new EffectBacklogs.Backlog(need.getKey(), open.size(),
+					open.isEmpty() ? -1 : open.firstEntry().getValue().index(), isPaused(need.getKey()));
+		}).toList();
 	}
 
 	/** Returns the names of all effects. May be called by any thread. */

@@ -2,6 +2,7 @@ package io.omnipaxos.work.internal;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,6 +15,9 @@ public interface Inspection {
 
 	/** Returns the most frequent causes of the present failures. */
 	CompletableFuture<List<Cause>> causes(int most);
+
+	/** Counts the workflows that are done or cancelled, by the names of these states. */
+	CompletableFuture<Map<String, Ends>> ends();
 
 	/** Returns some of the selected workflows, the one that was started last first. */
 	CompletableFuture<Listing> latest(Selection selection, int skipped, int most);
@@ -54,6 +58,14 @@ public interface Inspection {
 		/** Selects all workflows. */
 		public static final Selection ALL = new Selection(null, null, null, null, null);
 
+	}
+
+	/**
+	 * How many of the workflows that are still known have ended in a state.
+	 *
+	 * @param minutes their number in each minute of the last hour, the present one last
+	 */
+	record Ends(int total, List<Integer> minutes) {
 	}
 
 	/**

@@ -1,12 +1,11 @@
 import { chart } from './chart.js';
 import { count, counted, h, span } from './dom.js';
+import { label } from './parts.js';
 import { ring } from './ring.js';
-import { works } from './works.js';
+import { href } from './route.js';
 
 const COLORS = 7;
 
-/** Users know the number of a node, or the name of its host. */
-const label = (name) => (/^\d+$/.test(name) ? `Node ${name}` : name);
 const short = (name) => (name.length > 4 ? `…${name.slice(-3)}` : name);
 
 const isFresh = (entry) => entry.ageMillis !== null && entry.ageMillis < 4000;
@@ -42,7 +41,7 @@ function lateBy(node, nodes) {
 	return since < 0 ? 0 : (decided.length - since) * periodMillis;
 }
 
-function state(node, nodes) {
+export function state(node, nodes) {
 	if (!node.fresh && node.heard) {
 		return { kind: node.leads ? 'good' : 'warn', text: node.leads ? 'Leader' : 'No report',
 			why: 'The node is running, but sends no report. Its version may have no console.' };
@@ -72,7 +71,7 @@ function state(node, nodes) {
 }
 
 /** The whole cluster in a sentence or two. */
-function verdict(nodes) {
+export function verdict(nodes) {
 	const leader = nodes.find((node) => node.leads);
 	const troubled = nodes.filter((node) => ['bad', 'warn'].includes(state(node, nodes).kind));
 	const silent = nodes.filter((node) => !node.heard);
@@ -222,7 +221,7 @@ function operations(cluster, nodes) {
 
 function tabs(cluster, logName) {
 	return cluster.logs.length > 1 && h('nav', { class: 'row tabs', 'aria-label': 'Logs' },
-		cluster.logs.map((name) => h('a', { href: `#${encodeURIComponent(name)}`, 'aria-current': name === logName ? 'page' : null }, name)));
+		cluster.logs.map((name) => h('a', { href: href('protocol', { log: name }), 'aria-current': name === logName ? 'page' : null }, name)));
 }
 
 function instances(cluster) {
@@ -241,12 +240,11 @@ function instances(cluster) {
 function databaseView(cluster, nodes) {
 	const log = nodes[0].log;
 	return h('main', {},
-		h('header', {}, h('h1', {}, cluster.cluster),
+		h('header', {}, h('h1', {}, 'Protocol'),
 			h('small', {}, `log ${cluster.log} · in the database · ${counted(cluster.instances.length, 'instance')}`),
 			tabs(cluster, cluster.log),
 			h('p', { class: `verdict ${log.reason ? 'bad' : 'good'}`, role: 'status' },
 				log.reason ? `${log.reason}.` : 'This instance reaches the database, and is up to date.')),
-		works(cluster),
 		h('section', {}, instances(cluster)),
 		charts(nodes, false),
 		h('section', {}, subscriptions(nodes)),
@@ -254,8 +252,8 @@ function databaseView(cluster, nodes) {
 			h('div', { class: 'row' }, h('button', { 'data-do': 'snapshot' }, 'Take a snapshot')))));
 }
 
-/** The whole page but for the entries, which do not change by themselves. */
-export function view(cluster) {
+/** One log on all nodes, but for its entries, which are only read on request. */
+export function protocol({ cluster }) {
 	const logName = cluster.log;
 	const nodes = pictures(cluster);
 	if (cluster.instances) {
@@ -263,11 +261,10 @@ export function view(cluster) {
 	}
 	const { kind, text } = verdict(nodes);
 	return h('main', {},
-		h('header', {}, h('h1', {}, cluster.cluster),
+		h('header', {}, h('h1', {}, 'Protocol'),
 			h('small', {}, `log ${logName} · configuration ${cluster.configurationId} · ${counted(nodes.length, 'node')}`),
 			tabs(cluster, logName),
 			h('p', { class: `verdict ${kind}`, role: 'status' }, text)),
-		works(cluster),
 		h('section', { class: 'nodes', 'aria-label': 'Nodes' }, nodes.map((node) => card(node, nodes, cluster))),
 		charts(nodes),
 		h('section', { class: 'wide' }, connections(nodes), history(nodes)),
