@@ -37,6 +37,12 @@ class DurableMethodTests {
 			work.answer("order-17", "payment", Payment.Card("17")).join()
 			assertThat(work.result("order-17", Parcel::class.java).orTimeout(20, TimeUnit.SECONDS).join())
 				.isEqualTo(Parcel(Sku("book"), 2, Payment.Card("17")))
+
+			work.start("pens", "parcels.restock", Order(Sku("pen"), 2)).join()
+			work.send("pens", "web", 3, "first").join()
+			work.awaitProgress("pens", "ordered", Int::class.java) { it == 5 }.orTimeout(20, TimeUnit.SECONDS).join()
+			work.send("pens", "shop", 0, "second").join()
+			assertThat(work.result("pens", Int::class.java).orTimeout(20, TimeUnit.SECONDS).join()).isEqualTo(5)
 		}
 	}
 
@@ -58,5 +64,14 @@ class Parcels {
 		val weight = steps.run("weigh", Int::class.java) { _ -> order.quantity }
 		steps.run("label") { _ -> }
 		return Parcel(order.sku, weight, payment)
+	}
+
+	@Durable(perKey = 1, key = "sku")
+	fun restock(order: Order, steps: Steps): Int {
+		steps.publish("ordered", order.quantity)
+		val more = steps.within("a week", Duration.ofDays(7)) {
+			steps.first("news", listOf("shop", "web")) { source -> steps.next(source, Int::class.java) }
+		}
+		return if (more == 0) order.quantity else steps.restart(order.copy(quantity = order.quantity + more))
 	}
 }
