@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -53,6 +54,9 @@ public final class GuardedTransactions {
 	private final DataSource others;
 
 	private final JdbcTemplate jdbc;
+
+	/** Tells these transactions from those of other instances, on the server. */
+	private final int client = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
 
 	/** Whether the server only has the name of one whose transactions can be watched. */
 	private volatile boolean imitation;
@@ -226,9 +230,9 @@ public final class GuardedTransactions {
 			return;
 		}
 		try {
-			TransactionWatch.start(connection,
-					Statements.within(IdleLimit.SILENCE, connection,
-							(server == Server.MYSQL) ? IdleLimit.OfMySql::set : IdleLimit.OfPostgreSql::set),
+			TransactionWatch.start(
+					connection, Statements.within(IdleLimit.SILENCE, connection, (server == Server.MYSQL)
+							? IdleLimit.OfMySql::set : (open) -> IdleLimit.OfPostgreSql.set(open, this.client)),
 					this.others);
 			this.genuine = true;
 		}

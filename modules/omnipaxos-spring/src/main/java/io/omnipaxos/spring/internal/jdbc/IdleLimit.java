@@ -14,11 +14,23 @@ sealed interface IdleLimit {
 	/** As long as the lease of an instance that runs workflows. */
 	Duration SILENCE = Duration.ofSeconds(10);
 
+	Duration PING_INTERVAL = SILENCE.dividedBy(5);
+
 	/**
 	 * Returns whether the server has ended the transaction, as another connection sees
 	 * it. A replica can't tell.
 	 */
 	boolean hasEnded(Connection other) throws SQLException;
+
+	/**
+	 * Ends the transactions of silent clients that wait for a lock. The server does not
+	 * count that wait as silence, so each would get the lock in turn, and keep it for the
+	 * whole limit. MySQL limits such waits itself.
+	 * @return how many transactions were ended
+	 */
+	default int endSilentWaiters(Connection other) throws SQLException {
+		return 0;
+	}
 
 	/** Removes the limit after the transaction. */
 	default void remove(Connection connection) throws SQLException {
@@ -34,14 +46,38 @@ sealed interface IdleLimit {
 		/** The ID is in the future of a standby that has taken over. */
 		private static final String UNKNOWN_ID = "22023";
 
+		/**
+		 * The first key of the shared advisory lock that marks a transaction. The second
+		 * key is its client.
+		 */
+		private static final int MARK = 0x4F50_5458;
+
+		private static final String SET = """
+				SELECT txid_current(), set_config('idle_in_transaction_session_timeout', '%s', true),
+				pg_try_advisory_xact_lock_shared(%s, %s)""";
+
+		/** A client is silent if one of its transactions has missed three pings. */
+		private static final String END_SILENT_WAITERS = """
+				WITH marked AS (
+					SELECT pid, objid AS client, state, state_change, wait_event_type
+					FROM pg_locks JOIN pg_stat_activity USING (pid)
+					WHERE locktype = 'advisory' AND classid = %s AND objsubid = 2
+					AND datname = current_database() AND usename = session_user)
+				SELECT count(pg_terminate_backend(pid)) FROM marked
+				WHERE wait_event_type = 'Lock' AND client IN (
+					SELECT client FROM marked WHERE state = 'idle in transaction'
+					AND state_change < clock_timestamp() - interval '%s milliseconds')""".formatted(MARK,
+				PING_INTERVAL.multipliedBy(3).toMillis());
+
 		/** A standby refuses to assign an ID. */
-		static IdleLimit set(Connection connection) throws SQLException {
-			return new OfPostgreSql(Long.parseLong(
-					Statements
-						.run(connection,
-								"SELECT txid_current(), set_config('idle_in_transaction_session_timeout', '%s', true)"
-									.formatted(SILENCE.toMillis()))
-						.get(0)));
+		static IdleLimit set(Connection connection, int client) throws SQLException {
+			return new OfPostgreSql(
+					Long.parseLong(Statements.run(connection, SET.formatted(SILENCE.toMillis(), MARK, client)).get(0)));
+		}
+
+		@Override
+		public int endSilentWaiters(Connection other) throws SQLException {
+			return Integer.parseInt(Statements.run(other, END_SILENT_WAITERS).get(0));
 		}
 
 		@Override

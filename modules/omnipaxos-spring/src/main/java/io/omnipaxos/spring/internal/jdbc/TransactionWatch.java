@@ -26,13 +26,13 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The server ends it after an {@link IdleLimit}, which pings keep from happening while
  * this process lives. A ping without an answer waits either behind a long statement of
  * the application, or for a connection that is gone. Another connection tells which, and
- * in the second case this one is aborted, so that its thread continues.
+ * in the second case this one is aborted, so that its thread continues. In the first
+ * case, the statement may be in a queue behind the transactions of a silent instance,
+ * which are ended.
  */
 final class TransactionWatch implements TransactionSynchronization {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionWatch.class);
-
-	private static final Duration INTERVAL = IdleLimit.SILENCE.dividedBy(5);
 
 	/** MySQL's driver sends a ping of its protocol instead, which changes no session. */
 	private static final String PING = "/* ping */ SELECT 1";
@@ -80,8 +80,8 @@ final class TransactionWatch implements TransactionSynchronization {
 
 	private synchronized void schedule() {
 		answered();
-		this.beats = Background.TIMER.scheduleWithFixedDelay(this::beat, INTERVAL.toMillis(), INTERVAL.toMillis(),
-				TimeUnit.MILLISECONDS);
+		this.beats = Background.TIMER.scheduleWithFixedDelay(this::beat, IdleLimit.PING_INTERVAL.toMillis(),
+				IdleLimit.PING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	private void answered() {
@@ -118,13 +118,19 @@ final class TransactionWatch implements TransactionSynchronization {
 		try (Connection other = this.others.getConnection()) {
 			if (Statements.within(IdleLimit.SILENCE, other, this.limit::hasEnded)) {
 				abort();
+				return;
+			}
+			int ended = Statements.within(IdleLimit.SILENCE, other, this.limit::endSilentWaiters);
+			if (ended > 0) {
+				logger.warn("An instance has fallen silent. Its {} transactions that were waiting for locks are rolled"
+						+ " back, and their work is retried", ended);
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The database can't tell whether a transaction still runs", ex);
 		}
 		finally {
-			this.probeAt = System.nanoTime() + INTERVAL.toNanos();
+			this.probeAt = System.nanoTime() + IdleLimit.PING_INTERVAL.toNanos();
 			this.probing.set(false);
 		}
 	}

@@ -1,11 +1,16 @@
 package io.omnipaxos.spring.internal.jdbc;
 
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.spring.Servers;
@@ -25,6 +30,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /** Transactions on real servers. They mostly wait, so they run at the same time. */
 @Tag("full")
@@ -51,6 +57,38 @@ class GuardedTransactionsTests {
 
 			assertThat(other.join()).isOne();
 			assertThat(silent.transactions.<Integer, RuntimeException>run((status) -> silent.count())).isOne();
+		}
+	}
+
+	/** One after the other, they would keep the row for longer than a test may take. */
+	@Test
+	void silentTransactionsThatWaitForOneRowEndTogether() throws IOException, SQLException {
+		int waiters = 14;
+		String url = Kind.POSTGRESQL.newDatabase();
+		try (Application silent = new Application(url);
+				Application healthy = new Application(url);
+				Connection holder = DriverManager.getConnection(url)) {
+			silent.pool.setMaximumPoolSize(waiters);
+			holder.setAutoCommit(false);
+			Statements.run(holder, "UPDATE counter SET n = 0");
+			List<CompletableFuture<Integer>> waiting = Stream.generate(
+					() -> CompletableFuture.supplyAsync(() -> silent.transactions.run((status) -> silent.add(100)),
+							GuardedTransactionsTests::inThread))
+				.limit(waiters)
+				.toList();
+			await().atMost(Duration.ofMinutes(1))
+				.until(() -> healthy.jdbc
+					.queryForList(
+							"SELECT pid FROM pg_locks WHERE locktype = 'tuple' AND relation = 'counter'::regclass")
+					.size() == waiters);
+			silent.relay.silence();
+			holder.rollback();
+
+			healthy.transactions.run((status) -> healthy.add(1));
+
+			assertThat(healthy.count()).isOne();
+			await().atMost(Duration.ofMinutes(1))
+				.until(() -> waiting.stream().allMatch(CompletableFuture::isCompletedExceptionally));
 		}
 	}
 
