@@ -60,6 +60,8 @@ final class Works implements Service {
 
 	private final List<String> wrong = new ArrayList<>();
 
+	private final Rounds rounds = new Rounds(this.wrong::add);
+
 	private int numbers;
 
 	private boolean over;
@@ -75,6 +77,7 @@ final class Works implements Service {
 		WorkRunner runner = new WorkRunner(node, locks);
 		runner.add((release % 2 == 1) ? new Jobs((steps, name) -> step(place, steps, name))
 				: next((steps, name) -> step(place, steps, name)));
+		this.rounds.addTo(runner);
 		runner.start();
 		process.start("orders", () -> order(runner.work()));
 		return () -> {
@@ -109,8 +112,10 @@ final class Works implements Service {
 	private void order(DurableWork work) {
 		while (!this.over) {
 			int job = this.numbers++;
-			if (succeeds(work.start("work-" + job, "job", job))) {
+			if (succeeds(hasRounds(job) ? work.start("work-" + job, "rounds", new Rounds.Round(job, ""))
+					: work.start("work-" + job, "job", job))) {
 				this.started.add(job);
+				sendToRounds(work, job);
 			}
 			succeeds(work.answer("work-" + ThreadLocalRandom.current().nextInt(this.numbers), "go", 1));
 			succeeds(work.send("work-" + ThreadLocalRandom.current().nextInt(this.numbers), "note", 1, "only"));
@@ -126,7 +131,18 @@ final class Works implements Service {
 		}
 	}
 
+	private static boolean hasRounds(int job) {
+		return job % 3 == 2;
+	}
+
+	private static void sendToRounds(DurableWork work, int job) {
+		if (hasRounds(job)) {
+			List.of("left", "right").forEach((name) -> succeeds(work.send("work-" + job, name, name, "only")));
+		}
+	}
+
 	private void finish(DurableWork work, String id, int job) {
+		sendToRounds(work, job);
 		succeeds(work.answer(id, "go", 1));
 		succeeds(work.send(id, "note", 1, "only"));
 		succeeds(work.status(id).thenAccept((found) -> {
