@@ -22,7 +22,6 @@ import io.omnipaxos.node.internal.inspect.EffectBacklogs;
 import io.omnipaxos.node.internal.inspect.EffectBacklogs.Backlog;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.event.Projection;
-import io.omnipaxos.test.simulation.Condition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
