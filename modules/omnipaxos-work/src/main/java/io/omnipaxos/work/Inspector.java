@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.WorkDetails;
+import io.omnipaxos.work.internal.WorkRow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,6 +133,25 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 	public CompletableFuture<Optional<WorkDetails>> details(String id, boolean values) {
 		return this.calls.readLocal((reports) -> reports.find(id)
 			.map((found) -> new WorkPage(reports, id, values).details(this.setup.nodeNames)));
+	}
+
+	@Override
+	public CompletableFuture<List<ScheduleRow>> schedules() {
+		return this.calls.readLocal((reports) -> new TreeMap<>(this.setup.timetables).values()
+			.stream()
+			.map((one) -> describe(one, reports))
+			.toList());
+	}
+
+	private static ScheduleRow describe(Timetable timetable, Reports reports) {
+		String method = timetable.method().name();
+		WorkRow latest = Optional.ofNullable(reports.table().turns.get(method))
+			.map((turns) -> timetable.idOf(Instant.ofEpochMilli(turns.last)))
+			.filter((id) -> reports.find(id).isPresent())
+			.map(new Diagnosis(reports)::row)
+			.orElse(null);
+		return new ScheduleRow(method, timetable.schedule().definition(),
+				timetable.schedule().next().apply(Instant.ofEpochMilli(reports.now())).orElse(null), latest);
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -65,7 +66,19 @@ final class WorkPage {
 					.map((one) -> attempt(one.id(), one.dated()))
 					.orElse(null),
 				this.table.incidents().of(this.id).stream().map((one) -> attempt(this.id, one)).toList(), timeline,
-				steps.size() - timeline.size());
+				steps.size() - timeline.size(), this.work.round,
+				(this.work.deadline != null) ? Instant.ofEpochMilli(this.work.deadline) : null,
+				this.showsValues ? this.work.limitKey : null, progress());
+	}
+
+	private Map<String, String> progress() {
+		Map<String, String> progress = new TreeMap<>();
+		this.work.progress()
+			.entrySet()
+			.stream()
+			.limit(MAX_STEPS)
+			.forEach((value) -> progress.computeIfAbsent(value.getKey(), (name) -> shown(value.getValue())));
+		return progress;
 	}
 
 	/**

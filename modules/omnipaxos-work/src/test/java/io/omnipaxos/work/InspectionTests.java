@@ -2,9 +2,11 @@ package io.omnipaxos.work;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.WorkStatus.State;
@@ -106,6 +108,23 @@ class InspectionTests {
 		assertThat(values(details(1, "paid", false))).containsOnlyNulls();
 	}
 
+	@Test
+	void aScheduleLeadsToItsLatestWorkflowWithItsProgress() throws NoSuchMethodException {
+		Instant turn = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(Duration.ofHours(1));
+		this.cluster.runner(0)
+			.schedule(Shop.class, Shop.class.getDeclaredMethod("close", Instant.class, Steps.class),
+					new WorkSchedule("once", (after) -> Optional.of(turn).filter(after::isBefore), Duration.ofDays(1)));
+		assertThat(answer(inspection(0).schedules()))
+			.containsExactly(new Inspection.ScheduleRow("shop.close", "once", turn, null));
+		this.cluster.pass(Duration.ofHours(2));
+		WorkCluster.patiently().until(() -> answer(inspection(0).schedules()).get(0).latest() != null);
+
+		String id = answer(inspection(0).schedules()).get(0).latest().id();
+		this.cluster.await(id, State.DONE);
+		assertThat(details(1, id, true).progress()).isEqualTo(Map.of("invoices", "3"));
+		assertThat(details(1, id, false).progress()).isEmpty();
+	}
+
 	private static List<String> values(WorkDetails details) {
 		return Arrays.asList(details.argument(), details.timeline().get(0).result(), details.result());
 	}
@@ -147,6 +166,11 @@ class InspectionTests {
 		int insist(String card, Steps steps) {
 			return steps.pauses(Duration.ofDays(1), Duration.ofDays(1))
 				.run("charge", Integer.class, (key) -> charge(card));
+		}
+
+		@Durable
+		void close(Instant turn, Steps steps) {
+			steps.publish("invoices", 3);
 		}
 
 		private int charge(String card) {

@@ -55,7 +55,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
-		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class })
+		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class,
+		DurableWorkEndpoint.Schedules.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
@@ -135,8 +136,8 @@ public class DurableWorkEndpoint {
 
 	/**
 	 * Returns the same for the parameters of a request, or another view.
-	 * @param view {@code causes} for the failures by their causes, or {@code latest} for
-	 * the workflows in the order of their starts, the latest first
+	 * @param view {@code causes} for the failures by their causes, {@code schedules}, or
+	 * {@code latest} for the workflows in the order of their starts, the latest first
 	 * @param cause key of one of those causes, which implies the view {@code latest}
 	 * @param offset how many workflows of that view to skip
 	 */
@@ -159,7 +160,8 @@ public class DurableWorkEndpoint {
 								await(inspection(work).ends())));
 				case "latest" -> (after != null) ? invalid("The view 'latest' takes an 'offset', and no 'after'")
 						: read((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
-				default -> invalid("The 'view' must be 'causes' or 'latest'");
+				case "schedules" -> read((work) -> new Schedules(await(inspection(work).schedules())));
+				default -> invalid("The 'view' must be 'causes', 'schedules' or 'latest'");
 			};
 		}
 		catch (WorkParameters.Invalid ex) {
@@ -412,6 +414,10 @@ public class DurableWorkEndpoint {
 			this(listing.total(), listing.rows());
 		}
 
+	}
+
+	/** The methods with a schedule. */
+	record Schedules(List<Inspection.ScheduleRow> schedules) implements OperationResponseBody {
 	}
 
 }

@@ -21,7 +21,7 @@ const PAGES = new Map([
 	['instances', { title: 'Instances', view: instances }],
 	['workflows', { title: 'Workflows', view: workflows, asks: listQuery }],
 	['workflow', { below: 'workflows', view: workflow, asks: ({ id = '' }) => ({ id }) }],
-	['jobs', { title: 'Jobs and locks', view: jobs }],
+	['jobs', { title: 'Jobs and locks', view: jobs, asks: () => ({ view: 'schedules' }) }],
 	['listeners', { title: 'Projections and effects', view: listeners }],
 	['states', { title: 'States', view: states }],
 	['protocol', { title: 'Protocol', view: protocol }],

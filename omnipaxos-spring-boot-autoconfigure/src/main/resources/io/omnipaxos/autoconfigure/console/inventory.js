@@ -4,6 +4,7 @@ import { count, counted, h, span } from './dom.js';
 import { ago, breakable, brief, card, due, label, note, page, pill, table } from './parts.js';
 import { pictures, state } from './protocol.js';
 import { href } from './route.js';
+import { condition } from './workflows.js';
 
 /** A listener needs attention when an event has waited for so long. */
 const LATE_MILLIS = 15000;
@@ -77,8 +78,17 @@ function locks(all) {
 	all.rows.some((lock) => lock.name === null) && note('To see the names of all locks, set omnipaxos.console.show-entries=true.')];
 }
 
-export function jobs({ inventory }) {
-	return page('Jobs and locks', card('Jobs', table(inventory.jobs, {
+function schedules(all) {
+	return all?.length > 0 && card('Scheduled workflows', table(all, {
+		Method: ({ method }) => h('a', { href: href('workflows', { method }) }, breakable(method)),
+		Schedule: ({ definition }) => h('code', {}, definition),
+		Latest: ({ latest }) => latest && [pill(condition(latest)), ' ', h('a', { href: href('workflow', { id: latest.id }) }, ago(latest.started ?? latest.since))],
+		Next: ({ next }) => due(next),
+	}));
+}
+
+export function jobs({ inventory, found }) {
+	return page('Jobs and locks', schedules(found?.schedules), card('Jobs', table(inventory.jobs, {
 		Method: (job) => breakable(brief(job.method)),
 		Status: (job) => status(jobState(job, inventory)),
 		Schedule: (job) => (job.cron ? h('code', {}, job.cron) : job.everyMillis !== null && `every ${span(job.everyMillis)}`),

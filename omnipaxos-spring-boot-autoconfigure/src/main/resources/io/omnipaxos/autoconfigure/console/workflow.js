@@ -39,7 +39,7 @@ function exception({ work, exception: thrown }, causes) {
 		stack(thrown));
 }
 
-function facts({ work, parent, instance }) {
+function facts({ work, parent, instance, restarts, deadline, key }) {
 	const fact = (title, content) => content && h('div', {}, h('dt', {}, title), h('dd', {}, content));
 	return h('dl', { class: 'facts' },
 		fact('Method', h('a', { href: href('workflows', { method: work.method }) }, breakable(work.method))),
@@ -47,6 +47,7 @@ function facts({ work, parent, instance }) {
 		hasEnded(work) ? [fact('Ended', ago(work.since)), fact('Took', work.started && took(Date.parse(work.since) - Date.parse(work.started)))]
 			: fact(`${work.state[0]}${work.state.slice(1).toLowerCase()} for`, age(work.since)),
 		fact('First failure', work.state !== 'FAILED' && ago(work.failingSince)),
+		fact('Deadline', due(deadline)), fact('Restarted', restarts > 0 && counted(restarts, 'time')), fact('Key', key),
 		fact('Instance', instance && label(instance)), fact('Parent', parent && link(parent)));
 }
 
@@ -89,20 +90,22 @@ function stepRow(step, { work, attempts }, range, writable) {
 }
 
 function timeline(details, writable) {
-	const { work, timeline: steps, omittedSteps, attempts } = details;
-	const first = Math.min(...[work.started ?? work.since, ...steps.map((step) => step.began)].map(Date.parse));
+	const { work, timeline: steps, omittedSteps, attempts, restarts } = details;
+	const first = Math.min(...[(restarts === 0 && work.started) || work.since, ...steps.map((step) => step.began)].map(Date.parse));
 	const last = hasEnded(work) || work.state === 'FAILED' ? Date.parse(work.since) : now();
+	const call = steps.find((step) => step.child);
 	const ofMethod = attempts.filter((one) => !one.step);
 	return card('Timeline',
 		steps.length === 0 ? note(hasEnded(work) ? 'It had no steps, or this instance no longer has them.' : 'No step is stored yet.')
 			: h('ol', { class: 'history timeline' }, steps.map((step) => stepRow(step, details, [first, last], writable))),
-		omittedSteps > 0 && note(`${counted(omittedSteps, 'other step')} left out. `, steps.some((step) => step.child)
-			&& h('a', { href: href('workflows', { prefix: `${work.id}/` }) }, 'List all children.')),
+		omittedSteps > 0 && note(`${counted(omittedSteps, 'other step')} left out. `, call
+			&& h('a', { href: href('workflows', { prefix: call.child.id.slice(0, -call.name.length) }) }, 'List all children.')),
 		ofMethod.length > (details.exception ? 1 : 0) && [h('h3', {}, 'The method itself'), failures(`${work.id} method`, ofMethod)]);
 }
 
-function values({ argument, result }, cluster) {
-	return cluster.showsEntries ? h('div', { class: 'two' }, argument && card('Argument', value(argument)), result && card('Result', value(result)))
+function values({ argument, result, progress }, cluster) {
+	return cluster.showsEntries ? h('div', { class: 'two' }, argument && card('Argument', value(argument)), result && card('Result', value(result)),
+		Object.entries(progress).map(([name, json]) => card(`Progress: ${name}`, value(json))))
 		: note('To see the argument and the results, set omnipaxos.console.show-entries=true.');
 }
 

@@ -81,7 +81,8 @@ class ConsoleOnDatabaseIT {
 		assertThat(browser.fits()).isTrue();
 		browser.clickWhereverItIs("[data-title=Reason] a");
 		browser.awaitText(".exception", "The bank has not answered for " + MARKUP);
-		browser.awaitText(".facts", "Stuck for", "Parent" + MARKUP);
+		browser.awaitText(".facts", "Stuck for", "in 3 days", "Parent" + MARKUP);
+		browser.awaitText("main .two", "Progress: cents", "1190");
 		assertThat(browser.text("[data-do=answer]")).isEmpty();
 	}
 
@@ -96,7 +97,7 @@ class ConsoleOnDatabaseIT {
 
 	private static void seesJobsAndEffects(ConsoleBrowser browser) {
 		browser.clickWhereverItIs(".menu [href='#/jobs']");
-		browser.awaitText("tbody tr", "closeTheDay", "0 0 3 * * *");
+		browser.awaitText("main", "closeTheDay", "0 0 3 * * *", "orders.takeStock", "0 0 4 1 1 *");
 		browser.clickWhereverItIs(".menu [href='#/listeners']");
 		browser.awaitText("main", "revenue", "receipts", "1 event");
 		browser.openDialog("[data-do=pause][data-listener=receipts]");

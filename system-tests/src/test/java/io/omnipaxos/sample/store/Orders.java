@@ -2,8 +2,10 @@ package io.omnipaxos.sample.store;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 
+import io.omnipaxos.spring.work.Cron;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.Steps;
 
@@ -24,9 +26,16 @@ public class Orders {
 
 	@Durable
 	public int collect(Order order, Steps steps) {
+		steps.deadline(Duration.ofDays(3));
 		int cents = steps.attempts(1).run("price", Integer.class, (key) -> withTax(order));
+		steps.publish("cents", cents);
 		steps.pauses(Duration.ofMillis(2), Duration.ofMinutes(1)).run("charge", (key) -> charge(order));
 		return cents;
+	}
+
+	@Durable
+	@Cron("0 0 4 1 1 *")
+	public void takeStock(Instant turn, Steps steps) {
 	}
 
 	private int withTax(Order order) {

@@ -28,6 +28,9 @@ public interface Inspection {
 	 */
 	CompletableFuture<Optional<WorkDetails>> details(String id, boolean values);
 
+	/** Returns the methods that have a schedule on this node. */
+	CompletableFuture<List<ScheduleRow>> schedules();
+
 	/** Retries the selected workflows, and returns their number. */
 	CompletableFuture<Integer> retry(Selection selection);
 
@@ -66,6 +69,15 @@ public interface Inspection {
 	 * @param minutes their number in each minute of the last hour, the present one last
 	 */
 	record Ends(int total, List<Integer> minutes) {
+	}
+
+	/**
+	 * A method with a schedule.
+	 *
+	 * @param latest the workflow of its last turn, unless that was skipped or is
+	 * forgotten
+	 */
+	record ScheduleRow(String method, String definition, @Nullable Instant next, @Nullable WorkRow latest) {
 	}
 
 	/**

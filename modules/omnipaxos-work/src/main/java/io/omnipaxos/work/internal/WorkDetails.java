@@ -2,6 +2,7 @@ package io.omnipaxos.work.internal;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param attempts its latest failed attempts, in their order
  * @param timeline its steps, in the order of their last changes
  * @param omittedSteps how many steps are left out of a long timeline
+ * @param restarts how often it has begun again
+ * @param key the key of its limit
+ * @param progress what it has published, by name
  */
 public record WorkDetails(WorkRow work, @Nullable String instance, @Nullable String parent, @Nullable String argument,
 		@Nullable String result, @Nullable FailedAttempt exception, List<FailedAttempt> attempts,
-		List<StepRow> timeline, int omittedSteps) {
+		List<StepRow> timeline, int omittedSteps, int restarts, @Nullable Instant deadline, @Nullable String key,
+		Map<String, String> progress) {
 
 	/**
 	 * A step.
