@@ -60,7 +60,7 @@ final class StaticFormation implements ClusterFormation {
 
 	@Override
 	public DataSafety safety(StorageFactory storage) {
-		return DataSafety.ofNodeWith(storage, "the restart of one node only if no other node is behind",
+		return DataSafety.ofNodeWith(storage, "the restart of one node at a time",
 				this.beans.containsBean(FormerStorages.CHOSEN) ? remedy() : null);
 	}
 

@@ -68,7 +68,7 @@ class DataReportTests {
 	void memoryThatWasNotChosenIsAWarning(CapturedOutput output) {
 		this.numbered.run((context) -> assertThat(linesOf(output)).singleElement()
 			.asString()
-			.contains("WARN", "in memory only", "only if no other node is behind", "is lost when all nodes stop",
+			.contains("WARN", "in memory only", "one node at a time", "is lost when all nodes stop",
 					"Add a data source"));
 	}
 

@@ -2,8 +2,9 @@ package io.omnipaxos.core;
 
 /**
  * Another node has {@linkplain OmniPaxos#continueAlone continued the log alone}, without
- * entries that this replica has decided. The replica must not be used any more, and
- * neither must its storage.
+ * entries that this replica has decided, or other voters have {@linkplain #afterOlderCopy
+ * forgotten and replaced} them. The replica must not be used any more, and neither must
+ * its storage.
  */
 public final class LogDivergedException extends IllegalStateException {
 
@@ -31,6 +32,23 @@ public final class LogDivergedException extends IllegalStateException {
 	public LogDivergedException(String diverged) {
 		super("Another node has continued log %s alone, without entries of this node, so this node has stopped all logs. %s"
 			.formatted(diverged, ADVICE));
+	}
+
+	private LogDivergedException(String cause, String advice) {
+		super(cause + ". " + advice);
+	}
+
+	/**
+	 * Creates the exception for a node whose decided entries most voters have replaced.
+	 * @param diverged name of the log that differs
+	 */
+	public static LogDivergedException afterOlderCopy(String diverged) {
+		return new LogDivergedException(
+				("Most voters have lost confirmed writes of log %s, because one of them has"
+						+ " voted with an older copy of its storage")
+					.formatted(diverged),
+				"This node may have the only copy of these writes, so it has stopped all logs. Keep its storage, and"
+						+ " see docs/advanced/maintenance.md");
 	}
 
 }

@@ -262,8 +262,9 @@ public final class OmniPaxos {
 	 * decided before. What the lost nodes had decided after these is missing. A replica
 	 * that has decided more than this one stops with a {@link LogDivergedException} when
 	 * it meets the continued log.
-	 * @param next next configuration with this node only. Its id has to be higher than
-	 * that of any configuration that was proposed
+	 * @param next next configuration with this node only, or with all present nodes if
+	 * these run and have forgotten their votes. Its id has to be higher than that of any
+	 * configuration that was proposed
 	 * @param millis current time. If two nodes continue alone, the earlier one stops
 	 * @param others nodes to tell besides the present voters. A replica does not know all
 	 * nodes that its owner is connected to
@@ -272,12 +273,14 @@ public final class OmniPaxos {
 	public void continueAlone(Membership next, long millis, Set<NodeId> others) {
 		this.callOrder.input();
 		checkFollows(next.configuration());
-		if (!next.configuration().nodes().equals(List.of(this.local.self()))) {
+		List<NodeId> nodes = next.configuration().nodes();
+		if (!nodes.equals(List.of(this.local.self())) && !nodes.equals(this.local.cluster().nodes())) {
 			throw new IllegalArgumentException("%s has other nodes than %s".formatted(next, this.local.self()));
 		}
 		if (!this.local.peers().isEmpty()) {
 			this.epoch.sequencePaxos().resign();
-			this.local.log().decideAll(Fork.of(this.local.self(), this.local.log(), millis), next);
+			Membership members = (nodes.size() > 1) ? withAllStorages(next) : next;
+			this.local.log().decideAll(Fork.of(this.local.self(), this.local.log(), millis), members);
 			List<NodeId> told = others.stream().sorted().toList();
 			this.local.outbox().whenWritten(() -> told.forEach(this.lasting.branch()::warn));
 		}
@@ -307,6 +310,19 @@ public final class OmniPaxos {
 	public void voteAgain() {
 		this.callOrder.input();
 		if (this.local.voteAgain()) {
+			this.epoch = this.epoch.again(this.lasting);
+		}
+	}
+
+	/**
+	 * Makes this node a learner in all configurations up to one, because it may have
+	 * voted there, and forgotten that. It still votes where every write needs all nodes.
+	 * This is not stored, and replaces the previous call.
+	 * @param configurationId last of these configurations, or zero for none
+	 */
+	public void abstainThrough(int configurationId) {
+		this.callOrder.input();
+		if (this.local.abstainThrough(configurationId)) {
 			this.epoch = this.epoch.again(this.lasting);
 		}
 	}

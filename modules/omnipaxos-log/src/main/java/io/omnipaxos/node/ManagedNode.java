@@ -6,15 +6,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.log.Callbacks;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.MemberChanges;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NodeRuntime;
 import io.omnipaxos.node.internal.server.Participants;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An {@link OmniPaxosNode} as operators and their tools use it: to watch its logs, and to
@@ -119,6 +119,24 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 		Replica replica = find(log).replica();
 		return (replica != null && this.runtime.hasStarted()) ? this.runtime.changes().awaitedNodes(replica)
 				: List.of();
+	}
+
+	/**
+	 * Returns whether this node is a member that does not vote in a log, because it has
+	 * forgotten its votes. It gets its vote back automatically once it has caught up.
+	 * @throws IllegalArgumentException if there is no such log
+	 */
+	public boolean abstainsIn(String log) {
+		Replica replica = find(log).replica();
+		return replica != null && MemberChanges.abstainsIn(replica);
+	}
+
+	/**
+	 * Describes the latest loss of writes by voters that this node has noticed during the
+	 * last day, or returns {@code null}.
+	 */
+	public @Nullable String lostWrites() {
+		return this.runtime.hasStarted() ? this.runtime.changes().lostWrites() : null;
 	}
 
 	/**

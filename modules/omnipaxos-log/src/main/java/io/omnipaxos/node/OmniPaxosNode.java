@@ -144,6 +144,9 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 	 */
 	public String nameOf(NodeId node) {
 		String name = this.transport.names().get(node);
+		if (name == null && this.runtime.hasStarted()) {
+			return this.runtime.changes().lastNameOf(node);
+		}
 		return (name != null) ? name : Long.toString(node.value());
 	}
 

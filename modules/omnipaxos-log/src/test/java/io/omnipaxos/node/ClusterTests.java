@@ -134,7 +134,7 @@ class ClusterTests {
 		}
 	}
 
-	/** The leader continues, and still relies on what each follower has confirmed. */
+	/** Each gets its vote back before the next one restarts. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void followersThatComeBackWithoutTheirLogsAreBroughtBackInStep(boolean idle) {
@@ -148,9 +148,11 @@ class ClusterTests {
 				cluster.with(follower, new MemoryStorageFactory("new-" + follower, System.currentTimeMillis()));
 				cluster.start(follower);
 				resultOf(cluster.log(follower).append("from %s, which is back".formatted(follower)));
+				await().until(() -> !cluster.log(follower).status().learner());
 			}
-			assertThat(cluster.leader()).isEqualTo(leader);
-			assertAllDecided(cluster, idle ? 2 : 3);
+			assertThat(cluster.node(leader).lostWrites()).isNull();
+			long last = resultOf(cluster.log(leader).append("last")).index();
+			assertAllDecided(cluster, Math.toIntExact(last + 1));
 		}
 	}
 

@@ -24,8 +24,7 @@ public record DataSafety(String place, String survives, @Nullable String remedy)
 			return new DataSafety("in memory only", inMemory + ", and is lost when all nodes stop", remedy);
 		}
 		return new DataSafety("in %s, and in the storage of every other node".formatted(storage),
-				"a crash of all nodes, and the loss of the storages of a minority of the voters, but not the return of an older copy of one",
-				null);
+				"a crash of all nodes, and the loss of the storages of a minority of the voters", null);
 	}
 
 }

@@ -105,7 +105,7 @@ public enum HealthCode {
 	/** An effect is so far behind that commands will be refused. */
 	EFFECT_BEHIND(Status.UP, "%s"),
 
-	/** An instance has stopped in the last day because the database had lost writes. */
+	/** The database or the voters have lost writes during the last day. */
 	WRITES_LOST(Status.UP, "%s"),
 
 	/** The clock of a node is wrong, or was. */

@@ -193,9 +193,10 @@ public final class NodeHealth {
 		return (reason != null) ? reason : (further != null) ? further : lostWrites(log);
 	}
 
-	private static @Nullable HealthReason lostWrites(ReplicatedLog<?> log) {
+	private @Nullable HealthReason lostWrites(ReplicatedLog<?> log) {
 		List<String> losses = Participants.of(log).losses();
-		return losses.isEmpty() ? null : HealthCode.WRITES_LOST.with(losses.get(losses.size() - 1));
+		String loss = losses.isEmpty() ? this.node.lostWrites() : losses.get(losses.size() - 1);
+		return (loss != null) ? HealthCode.WRITES_LOST.with(loss) : null;
 	}
 
 	private @Nullable HealthReason notice(ReplicatedLog<?> log) {
@@ -236,6 +237,9 @@ public final class NodeHealth {
 		if (reason != null) {
 			return explained(log, reason);
 		}
+		if (this.node.abstainsIn(log.name()) && (log.status().connectivity().leader() || !isAwaited(log))) {
+			return HealthCode.CATCHING_UP.with().and("It has forgotten its votes, and gets a new one automatically");
+		}
 		String refused = this.node.writesRefused();
 		if (refused != null) {
 			return HealthCode.SECOND_CLUSTER.with(refused);
@@ -271,7 +275,21 @@ public final class NodeHealth {
 			return withWayOut(log,
 					reason.and("Don't restart this node: its logs are in memory, and may be the last copy"));
 		}
-		return withPeersWithout(log, reason);
+		return withPeersWithout(log, (reason.code() == HealthCode.NO_QUORUM) ? withVotersAway(log, reason) : reason);
+	}
+
+	private HealthReason withVotersAway(ReplicatedLog<?> log, HealthReason reason) {
+		List<NodeId> away = log.status()
+			.peers()
+			.stream()
+			.filter((peer) -> !peer.connected())
+			.map(PeerStatus::pid)
+			.toList();
+		HealthReason named = away.isEmpty() ? reason : reason
+			.and("It misses the vote of %s: start what has stopped, or fix the network".formatted(text(away)));
+		return (this.node.abstainsIn(log.name()) && !this.node.isInMemory())
+				? named.and("Its own storage is an older copy, and has no vote. See docs/advanced/maintenance.md")
+				: named;
 	}
 
 	private HealthReason withWayOut(ReplicatedLog<?> log, HealthReason reason) {

@@ -297,10 +297,10 @@ final class Comparisons {
 		Divergence divergence = new Divergence(this.log.name(), index, this.lastEqual, differing, here,
 				since(appliedThere));
 		this.current = (here && majority) ? divergence : null;
-		logger.error(
-				"State {}: {} at index {}, although the same commands were applied with the same code."
-						+ " They were equal at {}; applied since: {}. One of these commands is not deterministic: it"
-						+ " may use a clock, random numbers, the order of a HashSet, or another service",
+		logger.error("State {}: {} at index {}, although the same commands were applied with the same code."
+				+ " They were equal at {}; applied since: {}. One of these commands is not deterministic: it"
+				+ " may use a clock, random numbers, the order of a HashSet, or another service. The only other cause"
+				+ " is a node that was started from an older copy of its storage: keep all storages then",
 				this.log.name(),
 				majority ? "nodes %s differ from the others".formatted(differing)
 						: "nodes %s differ from each other".formatted(differing),

@@ -37,6 +37,9 @@ public final class LocalReplica {
 	/** Whether this node votes according to the configuration. */
 	private boolean member;
 
+	/** Last configuration in which this node may have forgotten votes, or zero. */
+	private int abstainsThrough;
+
 	private boolean wentOn;
 
 	/** Whether all nodes have to promise before an untouched log gets a leader. */
@@ -176,6 +179,19 @@ public final class LocalReplica {
 		this.member = false;
 	}
 
+	/** Sets where this node abstains, and returns whether that changes its vote. */
+	public boolean abstainThrough(int configurationId) {
+		boolean before = isLearner();
+		this.abstainsThrough = configurationId;
+		return isLearner() != before;
+	}
+
+	/** If every write needs all nodes, each other node has what this one forgot. */
+	private boolean abstains() {
+		return this.cluster.configurationId() <= this.abstainsThrough
+				&& this.cluster.writeQuorum() < this.cluster.nodes().size();
+	}
+
 	/** Reverts {@link #becomeLearner()}, and returns whether that changes anything. */
 	public boolean voteAgain() {
 		boolean before = this.member;
@@ -185,10 +201,10 @@ public final class LocalReplica {
 
 	/**
 	 * Whether this node does not vote: it is not in the configuration, has lost its
-	 * storage, or has given up its vote by a promise in a later configuration.
+	 * storage, abstains, or has given up its vote by a promise in a later configuration.
 	 */
 	public boolean isLearner() {
-		return !this.member || this.log.ballots().isLeft();
+		return !this.member || abstains() || this.log.ballots().isLeft();
 	}
 
 	/**

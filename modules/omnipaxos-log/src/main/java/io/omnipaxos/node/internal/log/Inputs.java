@@ -2,6 +2,7 @@ package io.omnipaxos.node.internal.log;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.OmniPaxos;
@@ -28,6 +29,10 @@ final class Inputs {
 	/** Configuration in which this node had another storage, zero for none. */
 	private final AtomicInteger replacedIn = new AtomicInteger();
 
+	private final Abstention abstention = new Abstention();
+
+	private volatile Predicate<Envelope> admitted = (envelope) -> true;
+
 	Inputs(OmniPaxos core, Inbox inbox, ReplicaView view, ReplicaCounters counters) {
 		this.core = core;
 		this.inbox = inbox;
@@ -42,17 +47,29 @@ final class Inputs {
 		this.replacedIn.accumulateAndGet(configurationId, Math::max);
 	}
 
+	void admitOnly(Predicate<Envelope> messages) {
+		this.admitted = messages;
+	}
+
+	Abstention abstention() {
+		return this.abstention;
+	}
+
+	private boolean keepsVote() {
+		return this.replacedIn.get() == 0 && this.abstention.isApplied();
+	}
+
 	/**
 	 * Passes on what needs no write.
 	 * @return false if the node has lost its vote, so that it must not confirm another
 	 * read
 	 */
 	boolean takeDuringWrite() {
-		if (this.replacedIn.get() != 0) {
+		if (!keepsVote()) {
 			return false;
 		}
-		this.counters.received(this.inbox
-			.lookAhead((message) -> this.replacedIn.get() == 0 && this.core.onMessageDuringWrite(message)));
+		this.counters.received(this.inbox.lookAhead(
+				(message) -> this.admitted.test(message) && keepsVote() && this.core.onMessageDuringWrite(message)));
 		takeRequests(this.inbox::pollQueueingRequest);
 		return true;
 	}
@@ -65,6 +82,7 @@ final class Inputs {
 	 */
 	boolean take(Supplier<@Nullable Request> requests) {
 		endVotesIfReplaced();
+		this.abstention.applyTo(this.core);
 		int ticks = this.inbox.pollTicks();
 		for (int i = 1; i < ticks; i++) {
 			this.core.tick();
@@ -92,7 +110,10 @@ final class Inputs {
 			// The report may have arrived just before these messages.
 			endVotesIfReplaced();
 			for (Envelope envelope : envelopes) {
-				this.core.onMessage(envelope);
+				if (this.admitted.test(envelope)) {
+					this.abstention.inspect(envelope, this.core);
+					this.core.onMessage(envelope);
+				}
 			}
 			count += envelopes.size();
 			envelopes = (count < MAX_BATCH) ? this.inbox.pollMessages() : null;

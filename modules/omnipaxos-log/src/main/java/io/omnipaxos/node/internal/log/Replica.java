@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.log;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.omnipaxos.core.Effects;
 import io.omnipaxos.core.Limits;
@@ -11,6 +12,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageOp;
+import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.ReplicaMetrics;
@@ -40,6 +42,8 @@ public final class Replica {
 	private final Inbox inbox;
 
 	private final ReplicaView view;
+
+	private final DiskProgress progress;
 
 	private final Appends appends;
 
@@ -86,7 +90,9 @@ public final class Replica {
 		this.stored = new OpenLog(storage);
 		this.inbox = new Inbox(4 * limits.maxMessageBytes());
 		this.view = new ReplicaView(events.log(), this.stored, this.core.status(), pulse);
-		this.view.begin(storage.load());
+		StoredState state = storage.load();
+		this.view.begin(state);
+		this.progress = new DiskProgress(state);
 		this.appends = new Appends(config.server().pid(), limits, this.inbox, () -> this.view.status().full());
 		this.reads = new Reads(this.inbox, () -> this.view.indexes().decided());
 		this.compactions = new Compactions(this.inbox);
@@ -200,6 +206,19 @@ public final class Replica {
 		// Makes the thread check the inbox.
 		command((core) -> {
 		});
+	}
+
+	/** Drops all other messages, as if they were lost. The test must not block. */
+	public void admitOnly(Predicate<Envelope> messages) {
+		this.inputs.admitOnly(messages);
+	}
+
+	public DiskProgress progress() {
+		return this.progress;
+	}
+
+	public Abstention abstention() {
+		return this.inputs.abstention();
 	}
 
 	/** Stops this replica as if it had failed itself. */
@@ -414,6 +433,7 @@ public final class Replica {
 		else {
 			this.writer.write(ops, this::workDuringWrite);
 		}
+		this.progress.written(ops, this.view.indexes().decided());
 	}
 
 	/** Handles what needs no write, and leaves the rest in the inbox. */

@@ -120,15 +120,27 @@ final class ChangeContext {
 	void changeNow(String log, ClusterConfig next) {
 		Map<NodeId, String> addresses = addresses();
 		addresses.keySet().retainAll(next.nodes());
-		Map<NodeId, String> storages = latestStorages(next.nodes());
-		// A founder may have ended before this node met it. Its node ID is never reused.
-		next.nodes().forEach((node) -> storages.putIfAbsent(node, StorageFactory.IN_MEMORY_ID_PREFIX + "unknown"));
-		Membership members = new Membership(next, storages, addresses, true);
+		Membership members = new Membership(next, allStorages(next), addresses, true);
 		replica(log).command((core) -> {
 			if (core.status().configuration().configurationId() < next.configurationId()) {
 				core.changeMembersNow(members);
 			}
 		});
+	}
+
+	/** Returns a later configuration of the present members, with what the log names. */
+	Membership sameMembers(ClusterConfig next) {
+		Membership named = first().view().membership();
+		Map<NodeId, String> addresses = new TreeMap<>((named != null) ? named.addresses() : Map.of());
+		addresses.keySet().retainAll(next.nodes());
+		return new Membership(next, allStorages(next), addresses, true);
+	}
+
+	/** A founder may have ended before this node met it. */
+	private Map<NodeId, String> allStorages(ClusterConfig next) {
+		Map<NodeId, String> storages = latestStorages(next.nodes());
+		next.nodes().forEach((node) -> storages.putIfAbsent(node, StorageFactory.IN_MEMORY_ID_PREFIX + "unknown"));
+		return storages;
 	}
 
 	/** A member only gets its vote back for another storage if an operator adds it. */

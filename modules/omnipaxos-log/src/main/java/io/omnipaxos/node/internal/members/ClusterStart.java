@@ -94,6 +94,7 @@ final class ClusterStart {
 		else if (now - this.untouchedNanos >= PATIENCE.toNanos()) {
 			this.isNew = false;
 			this.replicas.forEach((replica) -> replica.command((core) -> core.beginWithAll(false)));
+			this.replicas.forEach((replica) -> replica.abstention().watchBeginning(false));
 		}
 	}
 

@@ -16,7 +16,7 @@ import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.members.Survey.Answer;
 
 /**
- * What a node knows of its cluster at one moment. Immutable.
+ * What a node knows about its cluster at one moment. Immutable.
  * <p>
  * Releases add and drop logs, so during an update the voters may have different ones. The
  * logs that all of them have decide a change. Each other log follows with those voters

@@ -35,7 +35,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 	 * Keeps the configuration ID above those that the lost voters have proposed, or reach
 	 * later. A new node that has found them only follows a log with a higher one.
 	 */
-	private static final int LEAP = 1000;
+	static final int LEAP = 1000;
 
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {

@@ -55,6 +55,14 @@ public final class MemberChanges {
 
 	private final ClusterStart clusterStart;
 
+	private final LostWrites lostWrites = new LostWrites();
+
+	private final ForgottenVotes forgottenVotes;
+
+	private final OlderCopies olderCopies;
+
+	private final @Nullable VoterNames names;
+
 	private final @Nullable ChosenVoters chosen;
 
 	private final @Nullable String fixedVoters;
@@ -68,7 +76,7 @@ public final class MemberChanges {
 	private volatile boolean stopped;
 
 	/**
-	 * Creates an object before the first tick of a node, and answers the other nodes from
+	 * Creates an object before the logs of a node start, and answers the other nodes from
 	 * then on.
 	 * @param config settings of the node
 	 * @param storage its storage
@@ -98,6 +106,13 @@ public final class MemberChanges {
 		this.laterLogs = new LaterLogs(this.context, rules != null);
 		this.addedLogs = new AddedLogs(this.context, lastChange, rules != null);
 		this.clusterStart = new ClusterStart(replicas.values(), transport, rules != null);
+		boolean inMemory = this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
+		boolean fixedIds = rules == null && fixedVoters == null;
+		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
+		String disk = (inMemory || this.storageId.isEmpty() || fixedVoters != null) ? null : this.storageId;
+		this.olderCopies = new OlderCopies(disk, exchange, this.forgottenVotes, this.lostWrites, this.context);
+		this.names = (rules != null && disk != null && !replicas.isEmpty())
+				? new VoterNames(storage, transport, this.context) : null;
 		this.chosen = (rules != null && !replicas.isEmpty()) ? new ChosenVoters(rules, this::isAtWork, this.context)
 				: null;
 	}
@@ -136,6 +151,21 @@ public final class MemberChanges {
 		}
 		Replica first = leading(replicas);
 		return replica.equals(first) || first.view().status().configuration().nodes().contains(from);
+	}
+
+	/** Returns whether this node has forgotten its votes in a log, and waits for one. */
+	public static boolean abstainsIn(Replica replica) {
+		return ForgottenVotes.abstainsIn(replica);
+	}
+
+	/** Returns the name under which a node was last seen, or else its ID. */
+	public String lastNameOf(NodeId node) {
+		return (this.names != null) ? this.names.of(node) : Long.toString(node.value());
+	}
+
+	/** Describes a loss of writes during the last day, or returns {@code null}. */
+	public @Nullable String lostWrites() {
+		return this.lostWrites.latest();
 	}
 
 	/** Returns the logs that an earlier release had, and no node within reach has. */
@@ -275,6 +305,11 @@ public final class MemberChanges {
 	public void tick() {
 		stopAllIfDiverged();
 		this.clusterStart.tick();
+		this.forgottenVotes.tick();
+		this.olderCopies.tick();
+		if (this.names != null) {
+			this.names.tick();
+		}
 		if (this.chosen != null) {
 			this.chosen.tick();
 			this.missingLogs.check();

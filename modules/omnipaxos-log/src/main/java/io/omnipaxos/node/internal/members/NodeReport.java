@@ -81,7 +81,8 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	/**
 	 * The state of a log on a node.
 	 *
-	 * @param configurationId configuration that it has reached
+	 * @param configurationId configuration that it has reached, or zero while the node is
+	 * no member, and would abstain if it became one
 	 * @param begun whether that configuration has begun there: before that, the node does
 	 * not know whether it votes
 	 * @param learner whether the node has no vote there
@@ -100,9 +101,10 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 					&& status.peers().stream().allMatch(PeerStatus::holdsAnotherLog);
 			long decided = replica.view().indexes().decided();
 			boolean begun = status.begun() && (decided == 0 || !status.acceptedRound().equals(Ballot.NONE));
-			return new LogReport(status.configuration().configurationId(), begun, status.learner() || status.replaced(),
-					decided, status.missingFrom(), !replica.view().isStopped() && !strange, isUntouched(replica),
-					replica.view().logId());
+			boolean joins = replica.abstention().isOpen() && !status.configuration().nodes().contains(status.pid());
+			return new LogReport(joins ? 0 : status.configuration().configurationId(), begun,
+					status.learner() || status.replaced(), decided, status.missingFrom(),
+					!replica.view().isStopped() && !strange, isUntouched(replica), replica.view().logId());
 		}
 
 		/**

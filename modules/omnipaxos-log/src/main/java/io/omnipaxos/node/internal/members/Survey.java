@@ -62,6 +62,8 @@ final class Survey {
 
 	private Map<Long, String> introduced = Map.of();
 
+	private volatile boolean invited;
+
 	private volatile Supplier<@Nullable Presence> presence = () -> null;
 
 	private volatile Supplier<@Nullable Standing> standing = () -> null;
@@ -92,6 +94,9 @@ final class Survey {
 		exchange.answer(TOPIC, (from, question) -> {
 			Question asked = JSON.readValue(question, Question.class);
 			asked.introduced().forEach((pid, address) -> transportPeers.heardOf(new NodeId(pid), address));
+			if (asked.introduced().containsKey(self.value())) {
+				this.invited = true;
+			}
 			known.learn(asked.known());
 			NodeReport stopping = asked.stopping();
 			if (stopping != null) {
@@ -143,6 +148,11 @@ final class Survey {
 		this.introduced = nodes.entrySet()
 			.stream()
 			.collect(Collectors.toUnmodifiableMap((one) -> one.getKey().value(), Map.Entry::getValue));
+	}
+
+	/** Returns whether another node has begun to add this one. */
+	boolean isInvited() {
+		return this.invited;
 	}
 
 	/** Asks nodes for their reports, unless they were asked a moment ago. */

@@ -11,6 +11,8 @@
  * <p>
  * {@code OwnVote} decides whether this node may vote. {@code PeerStorages} remembers the
  * storages of the others, and transports tell a peer with another one that it may not.
+ * {@code ForgottenVotes} suspends the vote after a restart in memory, or when
+ * {@code OlderCopies} finds that the storage has gone back.
  * <p>
  * The members are stored in the logs. Nothing else has to be stored: if the node of a
  * change stops, the change continues from the state of the logs.

@@ -301,7 +301,6 @@ public final class NodeRuntime implements TransportHandler {
 		if (this.voters != null || this.fixedVoters != null) {
 			opened.values().forEach((replica) -> replica.compactions().keepForNewNodes());
 		}
-		opened.values().forEach(Replica::start);
 		List<RegularSnapshots> snapshots = regularSnapshots(opened);
 		Maintenance upkeep = new Maintenance(this.config.server(), opened);
 		TransportPeers others = Objects.requireNonNull(this.transportPeers);
@@ -310,6 +309,7 @@ public final class NodeRuntime implements TransportHandler {
 		new WritePauses(this.logs, this.transport, this.exchange).answerPeers();
 		MemberChanges memberChanges = new MemberChanges(this.config, this.storage, opened, dropped, this.transport,
 				this.exchange, others, this.peerStorages, this.voters, this.fixedVoters);
+		opened.values().forEach(Replica::start);
 		this.changes = memberChanges;
 		List<Runnable> steps = new ArrayList<>();
 		// The first snapshot would have to wait until the needs of listeners are known.
