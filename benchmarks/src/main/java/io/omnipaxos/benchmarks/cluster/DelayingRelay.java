@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Passes TCP connections on to another port of the loopback interface, and delays their
  * bytes in both directions, like a network with that latency and unlimited bandwidth.
  */
-final class DelayingRelay implements AutoCloseable {
+public final class DelayingRelay implements AutoCloseable {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(DelayingRelay.class);
 
@@ -38,7 +38,7 @@ final class DelayingRelay implements AutoCloseable {
 
 	private final Set<Closeable> sockets = ConcurrentHashMap.newKeySet();
 
-	DelayingRelay(int port, int target, Duration delay) throws IOException {
+	public DelayingRelay(int port, int target, Duration delay) throws IOException {
 		this.server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
 		this.target = target;
 		this.delayNanos = delay.toNanos();

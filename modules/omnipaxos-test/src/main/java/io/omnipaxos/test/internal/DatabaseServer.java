@@ -56,11 +56,17 @@ public final class DatabaseServer implements AutoCloseable {
 	 * @param port port of the loopback interface
 	 */
 	public static DatabaseServer postgreSql(Path directory, int port) throws IOException {
+		return postgreSql(directory, port, List.of());
+	}
+
+	/** Same as above, with further options of the server. */
+	public static DatabaseServer postgreSql(Path directory, int port, List<String> options) throws IOException {
 		run(postgreSqlCommand("initdb", "--pgdata=" + directory, "--username=postgres", "--auth=trust",
 				"--encoding=UTF8", "--no-locale"));
 		return new DatabaseServer(
-				postgreSqlCommand("postgres", "-D", directory.toString(), "-p", String.valueOf(port), "-c",
+				command(postgreSqlCommand("postgres", "-D", directory.toString(), "-p", String.valueOf(port), "-c",
 						"listen_addresses=127.0.0.1", "-c", "unix_socket_directories="),
+						options.toArray(String[]::new)),
 				"ready to accept connections",
 				postgreSqlCommand("pg_ctl", "stop", "--mode=fast", "--pgdata=" + directory),
 				"jdbc:postgresql://127.0.0.1:%s/postgres?user=postgres".formatted(port));

@@ -1,0 +1,138 @@
+package io.omnipaxos.benchmarks.database;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.omnipaxos.benchmarks.cluster.DelayingRelay;
+import io.omnipaxos.test.FreePorts;
+import io.omnipaxos.test.internal.DatabaseServer;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/**
+ * Compares three instances in this process with three that use other libraries. The first
+ * argument is the seconds of a measurement; each follows a warm-up of the same length.
+ * The others are distances of the database, in milliseconds each way.
+ */
+public final class LibrariesBenchmark {
+
+	private static final int INSTANCES = 3;
+
+	private static final List<Integer> CALLERS = List.of(64, 1);
+
+	private static final Executor THREADS = (task) -> new Thread(task).start();
+
+	private final String url;
+
+	private final JdbcTemplate jdbc;
+
+	private final int seconds;
+
+	private LibrariesBenchmark(String url, int seconds) {
+		this.url = url;
+		this.jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+		this.seconds = seconds;
+	}
+
+	public static void main(String[] arguments) throws IOException {
+		if (!String.join(" ", arguments).matches("([1-9][0-9]{0,3}( [0-9]{1,2})*)?")) {
+			System.err
+				.println("Give the seconds of a measurement, and distances in ms: benchmarks/run database 10 0 1");
+			System.exit(2);
+		}
+		List<Integer> numbers = Stream.of(arguments).map(Integer::valueOf).toList();
+		for (int distance : (numbers.size() > 1) ? numbers.subList(1, numbers.size()) : List.of(0, 1)) {
+			DatabaseServer server = DatabaseServer.untilExit((directory, port) -> DatabaseServer.postgreSql(directory,
+					port, List.of("--shared_preload_libraries=pg_stat_statements")));
+			new LibrariesBenchmark(server.url(), numbers.isEmpty() ? 10 : numbers.get(0)).compare(distance);
+		}
+	}
+
+	private void compare(int distance) throws IOException {
+		this.jdbc.execute("create extension pg_stat_statements");
+		OtherInstances.createTables(this.jdbc);
+		int port = URI.create(this.url.substring("jdbc:".length())).getPort();
+		int relayPort = FreePorts.take();
+		String used = (distance > 0) ? this.url.replace(":" + port, ":" + relayPort) : this.url;
+		DelayingRelay relay = new DelayingRelay(relayPort, port, Duration.ofMillis(distance));
+		try (relay) {
+			// The second system finds the driver's code compiled.
+			Map<String, Result> ours = measureAll(() -> OurInstances.start(used));
+			Map<String, Result> others = measureAll(() -> OtherInstances.start(used));
+			System.out.printf("%n| %s ms away | callers | our calls/s | theirs | our statements a call | theirs |%n",
+					distance);
+			System.out.println("|---|--:|--:|--:|--:|--:|");
+			ours.forEach((row, our) -> {
+				Result other = Objects.requireNonNull(others.get(row));
+				System.out.printf(Locale.ROOT, "| %s | %,.0f | %,.0f | %.1f | %.1f |%n", row, our.perSecond(),
+						other.perSecond(), our.statements(), other.statements());
+			});
+		}
+	}
+
+	private Map<String, Result> measureAll(Supplier<Instance> system) {
+		List<Instance> instances = new ArrayList<>();
+		Map<String, Result> results = new LinkedHashMap<>();
+		try {
+			Stream.generate(system).limit(INSTANCES).forEach(instances::add);
+			for (Operation operation : Operation.values()) {
+				for (int callers : CALLERS) {
+					List<Runnable> calls = IntStream.range(0, callers)
+						.mapToObj((caller) -> operation.callAt(instances.get(caller % INSTANCES)))
+						.toList();
+					measure(calls);
+					results.put(operation + " | " + callers, measure(calls));
+				}
+			}
+			return results;
+		}
+		finally {
+			instances.forEach((instance) -> instance.stop().run());
+		}
+	}
+
+	private Result measure(List<Runnable> calls) {
+		long before = statements();
+		long start = System.nanoTime();
+		long end = start + TimeUnit.SECONDS.toNanos(this.seconds);
+		List<CompletableFuture<Long>> counts = calls.stream()
+			.map((call) -> CompletableFuture.supplyAsync(() -> repeat(call, end), THREADS))
+			.toList();
+		double count = counts.stream().mapToLong(CompletableFuture::join).sum();
+		return new Result(count * 1e9 / (System.nanoTime() - start), (statements() - before) / count);
+	}
+
+	private static long repeat(Runnable call, long end) {
+		long count = 0;
+		do {
+			call.run();
+			count++;
+		}
+		while (System.nanoTime() - end < 0);
+		return count;
+	}
+
+	/** Counts what all instances send, also in the background, but no BEGIN or COMMIT. */
+	private long statements() {
+		return Objects.requireNonNull(this.jdbc.queryForObject("select coalesce(sum(calls), 0) from pg_stat_statements"
+				+ " where query !~* '^(begin|commit)|pg_stat_statements|application_name'", Long.class));
+	}
+
+	private record Result(double perSecond, double statements) {
+	}
+
+}
