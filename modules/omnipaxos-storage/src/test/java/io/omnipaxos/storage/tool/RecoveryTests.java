@@ -42,6 +42,8 @@ class RecoveryTests {
 		assertThat(this.cluster.node(2).log(ORDERS).snapshot(true)).succeedsWithin(PATIENCE);
 		this.cluster.stop();
 		this.cluster.start(2, 3).append(3, ORDERS, "b");
+		// Without a later write, the disk may not say that this order is decided.
+		assertThat(this.cluster.node(3).log(ORDERS).snapshot(true)).succeedsWithin(PATIENCE);
 		this.cluster.stop();
 	}
 
