@@ -271,6 +271,14 @@ final class Journal {
 		changed.forEach((name) -> this.work.steps().compute(name, (same, before) -> stored.get(name)));
 	}
 
+	/** Returns whether one of these is among the {@link Work#children} of the work. */
+	boolean hasAnyChild(Branch current, List<String> ids) {
+		return ask(current, () -> this.host.read((table) -> {
+			Work own = table.work(this.work.id(), this.turn);
+			return own != null && ids.stream().anyMatch(own.children()::contains);
+		}));
+	}
+
 	private static <R extends @Nullable Object> R ask(Branch current, Supplier<R> question) {
 		try {
 			return question.get();

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.LimitKeys;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -125,6 +126,12 @@ final class KeyLimits {
 		Keys keys = this.methods.get(work.method);
 		Gate gate = (keys != null) ? keys.gates().get(work.limitKey) : null;
 		return (gate != null && gate.queue.contains(id)) ? new TreeSet<>(gate.running) : Set.of();
+	}
+
+	/** Returns the key of a work as JSON, unless it has none or has ended. */
+	@Nullable String keyOf(Work work) {
+		Keys keys = this.methods.get(work.method);
+		return (keys != null && !work.hasEnded()) ? find(work.argument, keys.path()).toString() : null;
 	}
 
 	/**

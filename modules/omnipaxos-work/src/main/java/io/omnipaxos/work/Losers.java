@@ -67,11 +67,30 @@ record Losers(Journal journal, Branch parent, List<Trail> trails) {
 		}
 	}
 
-	/** Runs their compensations, the last one first. */
+	/** Runs their compensations, the last one first, after those of their children. */
 	void undo() {
+		if (this.trails.stream().anyMatch(this::waitsForChildren)) {
+			throw this.parent.leave(Why.PAUSED, "the method waits until its children are undone. Don't catch this");
+		}
 		Deque<Compensation> last = new ArrayDeque<>();
 		this.trails.stream().flatMap((trail) -> trail.all(Compensation.class)).forEach(last::push);
 		last.forEach(this::undo);
+	}
+
+	/**
+	 * A branch with nothing left to undo need not wait. The end of a child wakes the
+	 * work.
+	 */
+	private boolean waitsForChildren(Trail trail) {
+		Snapshot work = this.journal.work;
+		List<String> children = trail.all(Visited.class)
+			.filter((step) -> step.kind() == Kind.CHILD)
+			.map((step) -> work.childId(step.name()))
+			.toList();
+		boolean undone = trail.all(Compensation.class)
+			.map((one) -> work.steps().get(one.name()))
+			.allMatch((step) -> step != null && step.isDone());
+		return !undone && !children.isEmpty() && this.journal.hasAnyChild(this.parent, children);
 	}
 
 	/** It runs in a separate branch, which no race around this one interrupts. */

@@ -75,9 +75,12 @@ final class Race<R extends @Nullable Object> {
 		Waits.check(Objects.requireNonNull(limit, "limit"));
 		Race<R> race = new Race<>(journal, name, (thrown) -> true);
 		race.fork.makeUrgent();
+		// Only this thread's stack has the application's line, which tells timeouts
+		// apart.
+		StepFailedException timeout = timeout(name, limit);
 		race.add(() -> {
 			new Waits(journal).sleep(name, limit);
-			throw timeout(name, limit);
+			throw timeout;
 		});
 		race.add(branch::get);
 		return race.run();

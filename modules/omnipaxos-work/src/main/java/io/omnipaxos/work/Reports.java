@@ -33,7 +33,8 @@ record Reports(WorkTable table, long now) {
 	}
 
 	Work work(String id) {
-		return find(id).orElseThrow(() -> this.table.unknown(id));
+		return find(id).orElseThrow(() -> new WorkRefusedException(this.table.unknown(id).getMessage()
+				+ ". One that is started in a transaction only exists after the commit"));
 	}
 
 	/** Returns how many works run, wait, are stuck and have failed. */
@@ -154,7 +155,8 @@ record Reports(WorkTable table, long now) {
 		if (gate != null && gate.queue.contains(id)) {
 			return "waits for its turn, because the method has a limit";
 		}
-		if (work.cancelling && !work.children().isEmpty()) {
+		boolean atNoStep = work.state == State.WAITING && work.waiting().findAny().isEmpty();
+		if ((work.cancelling || atNoStep) && !work.children().isEmpty()) {
 			return "waits until its children are undone: %.2000s".formatted(work.children());
 		}
 		if (current.size() <= 1) {
@@ -190,11 +192,12 @@ record Reports(WorkTable table, long now) {
 		if (!open.isEmpty()) {
 			return open;
 		}
-		long last = named(work.steps).mapToLong((step) -> step.getValue().time()).max().orElse(0);
-		return named(work.steps).filter((step) -> step.getValue().time() == last)
-			.max(order(work.steps))
-			.stream()
+		// The losers of a race are abandoned after the step at which its winner has
+		// failed.
+		List<Map.Entry<String, Step>> taken = named(work.steps).filter((step) -> !step.getValue().isAbandoned())
 			.toList();
+		long last = taken.stream().mapToLong((step) -> step.getValue().time()).max().orElse(0);
+		return taken.stream().filter((step) -> step.getValue().time() == last).max(order(work.steps)).stream().toList();
 	}
 
 	/** After a crash, steps are counted when they begin, and not stored. */

@@ -68,7 +68,7 @@ final class WorkPage {
 				this.table.incidents().of(this.id).stream().map((one) -> attempt(this.id, one)).toList(), timeline,
 				steps.size() - timeline.size(), this.work.round,
 				(this.work.deadline != null) ? Instant.ofEpochMilli(this.work.deadline) : null,
-				this.showsValues ? this.work.limitKey : null, progress());
+				shown(this.table.keyLimits.keyOf(this.work)), progress());
 	}
 
 	private Map<String, String> progress() {

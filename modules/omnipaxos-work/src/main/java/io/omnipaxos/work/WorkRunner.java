@@ -132,8 +132,8 @@ public final class WorkRunner {
 	 * is the {@link Instant} of the turn. The id of the workflow is the name of the
 	 * method, an {@code @}, and that time.
 	 * @param type the class with which the method was added
-	 * @throws IllegalArgumentException if the method was not added, or has another
-	 * argument
+	 * @throws IllegalArgumentException if the method was not added, has another argument,
+	 * or has a limit for keys
 	 */
 	public void schedule(Class<?> type, Method method, WorkSchedule schedule) {
 		BeanMethod added = this.setup.methods.values()
@@ -143,6 +143,10 @@ public final class WorkRunner {
 			.findFirst()
 			.orElseThrow(() -> new IllegalArgumentException(
 					"A method with a schedule needs @Durable, and the parameters (Instant turn, Steps steps)"));
+		if (added.keyLimit().most() > 0) {
+			throw new IllegalArgumentException("perKey does not keep turns from overlapping, because each has another"
+					+ " argument. Use atOnce, or call a child that has perKey and a constant argument");
+		}
 		Timetable timetable = new Timetable(this.setup, added, schedule, this.setup.clock.instant());
 		Names.checkId(timetable.idOf(timetable.since()));
 		this.setup.timetables.put(added.name(), timetable);

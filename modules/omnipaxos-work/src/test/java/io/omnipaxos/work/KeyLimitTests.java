@@ -1,7 +1,10 @@
 package io.omnipaxos.work;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -43,6 +46,9 @@ class KeyLimitTests {
 		cluster.await("bob 1", "succeeds");
 		answer(work.answer("ann 1", "succeeds", true));
 		assertThat(cluster.status("ann 1").reason()).contains("same key: [ann 5]");
+		Inspector inspector = ((DefaultDurableWork) work).inspection();
+		assertThat(answer(inspector.details("ann 1", true)).orElseThrow().key()).isEqualTo("\"ann\"");
+		assertThat(answer(inspector.details("ann 1", false)).orElseThrow().key()).isNull();
 		answer(work.cancel("ann 3"));
 		cluster.await("ann 3", State.CANCELLED);
 
@@ -90,6 +96,14 @@ class KeyLimitTests {
 			.withMessageContaining("has no 'customer.name'");
 	}
 
+	@Test
+	void aScheduleIsRefusedBecauseEachTurnHasAnotherKey() throws NoSuchMethodException {
+		Method close = Accounts.class.getDeclaredMethod("close", Instant.class, Steps.class);
+		WorkSchedule never = new WorkSchedule("never", (after) -> Optional.empty(), Duration.ofHours(1));
+		assertThatIllegalArgumentException().isThrownBy(() -> cluster.runner(0).schedule(Accounts.class, close, never))
+			.withMessageContaining("perKey does not keep turns from overlapping");
+	}
+
 	record Customer(String id) {
 	}
 
@@ -106,6 +120,10 @@ class KeyLimitTests {
 			if (!steps.await("succeeds", Boolean.class)) {
 				throw new IllegalStateException("Refused");
 			}
+		}
+
+		@Durable(perKey = 1)
+		void close(Instant turn, Steps steps) {
 		}
 
 		@Durable

@@ -114,6 +114,29 @@ class RaceTests {
 
 		assertThat(cluster.await("saga", State.CANCELLED).reason()).contains("'limit'", "has not ended within");
 		assertThat(racers.of("saga")).endsWith("undo inner", "undo outer");
+		Inspector inspector = ((DefaultDurableWork) work).inspection();
+		assertThat(answer(inspector.details("saga", false)).orElseThrow().attempts()).last()
+			.satisfies((timeout) -> assertThat(timeout.line()).contains("Racers.saga("));
+	}
+
+	@Test
+	void theStatusNamesTheStepThatHasFailedWithinItsTime() {
+		answer(work.start("declined", Racers::declined, "x"));
+		assertThat(cluster.await("declined", State.FAILED).step()).isEqualTo("pay");
+	}
+
+	@Test
+	void aLoserIsUndoneAfterItsChild() {
+		answer(work.start("trip", Racers::trip, "x"));
+		cluster.await("trip/seat", "go");
+		answer(work.answer("trip", "stop", "stopped"));
+		cluster.await("trip/seat", State.FAILED);
+		patiently().untilAsserted(() -> assertThat(cluster.status("trip").reason()).contains("undone: [trip/seat]"));
+
+		racers.of("trip").add("repaired");
+		answer(work.retry("trip/seat"));
+		assertThat(result("trip")).isEqualTo("stopped");
+		assertThat(racers.of("trip")).containsExactly("repaired", "undo seat", "undo flight");
 	}
 
 	@Test
@@ -262,6 +285,32 @@ class RaceTests {
 				compensate(steps, "undo inner");
 				return hang(steps);
 			});
+		}
+
+		@Durable
+		String declined(String argument, Steps steps) {
+			return steps.within("limit", DAY, () -> steps.attempts(1).run("pay", String.class, (key) -> {
+				throw new IllegalStateException("Declined");
+			}));
+		}
+
+		@Durable
+		String trip(String argument, Steps steps) {
+			return steps.first("race", () -> steps.await("stop", String.class), () -> {
+				compensate(steps, "undo flight");
+				return steps.call("seat", Racers::seat, steps.id(), String.class);
+			});
+		}
+
+		@Durable
+		String seat(String trip, Steps steps) {
+			steps.attempts(1).onCancel("undo seat", (key) -> {
+				if (!of(trip).contains("repaired")) {
+					throw new IllegalStateException("The airline is down");
+				}
+				of(trip).add("undo seat");
+			});
+			return steps.await("go", String.class);
 		}
 
 		@Durable
