@@ -67,6 +67,7 @@
 		<bucket4j.version>8.21.0</bucket4j.version>
 		<!-- The latest release whose tests are published. -->
 		<bucket4j-tests.version>8.19.0</bucket4j-tests.version>
+		<checker-qual.version>3.55.1</checker-qual.version>
 		<jctools.version>4.0.7</jctools.version>
 		<rocksdb.version>11.8.1</rocksdb.version>
 		<kubernetes.version>27.0.1</kubernetes.version>

@@ -42,6 +42,13 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<!-- The compiler warns if it can't read the annotations of that driver. -->
+			<groupId>org.checkerframework</groupId>
+			<artifactId>checker-qual</artifactId>
+			<version>${checker-qual.version}</version>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.mariadb.jdbc</groupId>
 			<artifactId>mariadb-java-client</artifactId>
 			<scope>test</scope>

@@ -16,7 +16,7 @@ final class Notifications implements Announcements {
 
 	/**
 	 * Has the server drop a frozen listener once its socket is full. It would otherwise
-	 * keep all later notifications for it, and its snapshot would hold up the vacuum.
+	 * keep all later notifications for it, and its snapshot would block the vacuum.
 	 */
 	private static final String DROP_IF_FROZEN = "set tcp_user_timeout = '30s'";
 
@@ -58,7 +58,7 @@ final class Notifications implements Announcements {
 	}
 
 	/**
-	 * This is a transaction of its own, which waits for no disk. All commits that notify
+	 * This is a separate transaction, which waits for no disk. All commits that notify
 	 * take turns, so appends that did so could not share a flush.
 	 */
 	@Override

@@ -61,7 +61,7 @@ public interface Participants {
 		return -1;
 	}
 
-	/** Others are about to write, so a node that has to poll for that does so sooner. */
+	/** Others will write soon, so a node that has to poll for that does so sooner. */
 	default void expectWrites() {
 	}
 
