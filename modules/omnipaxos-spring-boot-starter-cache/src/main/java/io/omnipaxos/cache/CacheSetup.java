@@ -18,7 +18,6 @@ import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Connects Spring's interceptor to the shared caches, and checks these at the start. */
@@ -30,12 +29,9 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 
 	private final ClusterCaches caches;
 
-	private final Environment settings;
-
-	CacheSetup(ConfigurableListableBeanFactory beans, ClusterCaches caches, Environment settings) {
+	CacheSetup(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
 		this.beans = beans;
 		this.caches = caches;
-		this.settings = settings;
 	}
 
 	/** Not a post-processor: the interceptor is created before those. */
@@ -126,11 +122,12 @@ final class CacheSetup implements InitializingBean, SmartInitializingSingleton {
 	}
 
 	private void warnOfSecondLevelCache() {
-		String prefix = "spring.jpa.properties.hibernate.cache.";
-		if (this.settings.getProperty(prefix + "use_second_level_cache", Boolean.class,
-				this.settings.containsProperty(prefix + "region.factory_class"))) {
-			logger.warn("Hibernate's second-level cache does not use Spring's caches. Unless its provider is a cluster,"
-					+ " other instances keep old entities. Set '{}use_second_level_cache=false'", prefix);
+		List<String> regions = ClassUtils.isPresent("org.hibernate.SessionFactory", getClass().getClassLoader())
+				? SecondLevelCaches.regions(this.beans) : List.of();
+		if (!regions.isEmpty()) {
+			logger.warn("Hibernate's second-level cache for {} does not use Spring's caches. Unless its provider is a"
+					+ " cluster, other instances keep old entities. Set"
+					+ " 'spring.jpa.properties.hibernate.cache.use_second_level_cache=false'", regions);
 		}
 	}
 

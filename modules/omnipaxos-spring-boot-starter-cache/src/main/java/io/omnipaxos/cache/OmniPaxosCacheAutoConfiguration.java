@@ -144,9 +144,8 @@ public final class OmniPaxosCacheAutoConfiguration {
 
 		@Bean
 		@Lazy(false)
-		CacheSetup omniPaxosCacheViews(ConfigurableListableBeanFactory beans, ClusterCaches caches,
-				Environment settings) {
-			return new CacheSetup(beans, caches, settings);
+		CacheSetup omniPaxosCacheViews(ConfigurableListableBeanFactory beans, ClusterCaches caches) {
+			return new CacheSetup(beans, caches);
 		}
 
 		/** Spring Boot would give a listener bean only to the manager that it creates. */

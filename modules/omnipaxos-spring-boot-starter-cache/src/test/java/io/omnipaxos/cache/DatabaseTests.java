@@ -233,6 +233,7 @@ class DatabaseTests {
 			factory.setDataSource(pool);
 			factory.setJpaVendorAdapter(hibernate);
 			factory.setManagedTypes(PersistenceManagedTypes.of(Item.class.getName()));
+			factory.getJpaPropertyMap().put("hibernate.cache.use_second_level_cache", false);
 			return factory;
 		}
 

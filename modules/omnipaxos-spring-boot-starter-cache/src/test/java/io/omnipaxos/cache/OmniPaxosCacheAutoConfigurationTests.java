@@ -81,10 +81,9 @@ class OmniPaxosCacheAutoConfigurationTests {
 
 	@Test
 	void cachesOfAnnotationsExistAtTheStartAndAreNamedIfUnlimited(CapturedOutput output) {
-		this.runner.withPropertyValues("spring.jpa.properties.hibernate.cache.use_second_level_cache=true")
-			.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames()).containsOnly("offers",
-					"prices"));
-		assertThat(output).contains("The caches [offers, prices] have no expiry", "Hibernate's second-level cache");
+		this.runner.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames())
+			.containsOnly("offers", "prices"));
+		assertThat(output).contains("The caches [offers, prices] have no expiry");
 	}
 
 	@Test

@@ -31,6 +31,8 @@ record SetupCheck(ConfigurableApplicationContext context) implements SmartInitia
 
 	private static final String OAUTH2 = "org.springframework.security.oauth2.client.";
 
+	private static final String FILTER_CHAIN = "org.springframework.security.web.SecurityFilterChain";
+
 	private static final String SOCKET = "org.springframework.web.socket.";
 
 	private static final String UNUSED = "Remove the starter, or set 'omnipaxos.session.enabled=false'";
@@ -59,6 +61,9 @@ record SetupCheck(ConfigurableApplicationContext context) implements SmartInitia
 		if (has("org.springframework.security.core.session.SessionRegistryImpl")) {
 			logger.warn("The application's SessionRegistryImpl knows only the logins at this instance, so"
 					+ " maximumSessions holds per instance. Remove that bean, and inject the starter's SessionRegistry");
+		}
+		if (has(FILTER_CHAIN)) {
+			LoginCheck.run(this.context);
 		}
 		if (has(OAUTH2 + "InMemoryOAuth2AuthorizedClientService")
 				&& has(OAUTH2 + "web.AuthenticatedPrincipalOAuth2AuthorizedClientRepository")) {
@@ -101,9 +106,8 @@ record SetupCheck(ConfigurableApplicationContext context) implements SmartInitia
 	}
 
 	private void checkWebSockets() {
-		if (has("org.springframework.security.web.SecurityFilterChain")
-				&& (has(SOCKET + "config.annotation.WebSocketConfigurer")
-						|| has(SOCKET + "server.standard.ServerEndpointExporter"))) {
+		if (has(FILTER_CHAIN) && (has(SOCKET + "config.annotation.WebSocketConfigurer")
+				|| has(SOCKET + "server.standard.ServerEndpointExporter"))) {
 			logger.warn("A logout closes STOMP connections, but not those of a WebSocketHandler or a @ServerEndpoint."
 					+ " Note the session's ID in the handshake, and close them at Spring Session's SessionDestroyedEvent");
 		}
