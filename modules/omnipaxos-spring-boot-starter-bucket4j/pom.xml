@@ -39,7 +39,7 @@
 			<artifactId>bucket4j-spring-boot-starter-context</artifactId>
 			<!-- Not every mirror has 0.14.0 of this part. -->
 			<version>0.14.0-RC1</version>
-			<scope>test</scope>
+			<optional>true</optional>
 			<exclusions>
 				<exclusion>
 					<groupId>*</groupId>

@@ -3,7 +3,9 @@ package io.omnipaxos.bucket4j;
 import com.giffing.bucket4j.spring.boot.starter.config.cache.AbstractCacheResolverTemplate;
 import com.giffing.bucket4j.spring.boot.starter.config.cache.AsyncCacheResolver;
 import com.giffing.bucket4j.spring.boot.starter.config.cache.CacheResolver;
+import com.giffing.bucket4j.spring.boot.starter.config.cache.ProxyManagerWrapper;
 import com.giffing.bucket4j.spring.boot.starter.config.cache.SyncCacheResolver;
+import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
 import org.slf4j.Logger;
@@ -68,6 +70,20 @@ final class Bucket4jFiltersAutoConfiguration {
 
 		Resolver(ClusterProxyManager buckets) {
 			this.buckets = buckets;
+		}
+
+		/**
+		 * A bucket keeps its first limit, and outlives a deployment. So a changed limit
+		 * gets new buckets, unless the application asks to inherit the tokens.
+		 */
+		@Override
+		public ProxyManagerWrapper resolve(String cacheName) {
+			ProxyManagerWrapper shared = super.resolve(cacheName);
+			return (key, tokens, estimate, limit, listener, version, inheritance) -> {
+				String bucket = (inheritance == TokensInheritanceStrategy.RESET) ? limit + key : key;
+				return shared.tryConsumeAndReturnRemaining(bucket, tokens, estimate, limit, listener, version,
+						inheritance);
+			};
 		}
 
 		@Override

@@ -78,7 +78,8 @@ final class Turns {
 		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
 		// The only checked exception is that of the time limit.
 		return new TimeoutException((cause instanceof RuntimeException) ? "The cluster can't answer: " + cause
-				: "The cluster has not answered in time. Check whether a majority of the nodes run, and reach each other",
+				: "The cluster has not answered in time. Check whether the database is available, or a majority"
+						+ " of the nodes run and reach each other",
 				this.timeoutNanos, this.timeoutNanos);
 	}
 

@@ -40,7 +40,7 @@ class RateLimitFilter extends OncePerRequestFilter {
 				: "address " + request.getRemoteAddr();
 		ConsumptionProbe probe;
 		try {
-			probe = this.buckets.getProxy(client, () -> LIMIT).tryConsumeAndReturnRemaining(1);
+			probe = this.buckets.getProxy(LIMIT + client, () -> LIMIT).tryConsumeAndReturnRemaining(1);
 		}
 		catch (TimeoutException | IllegalStateException ex) {
 			this.logger.warn("The rate limit can't be checked", ex);

@@ -5,12 +5,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 
+import com.giffing.bucket4j.spring.boot.starter.config.cache.SyncCacheResolver;
+import com.giffing.bucket4j.spring.boot.starter.context.metrics.MetricBucketListener;
+import io.github.bucket4j.BucketConfiguration;
+import io.github.bucket4j.TokensInheritanceStrategy;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -46,6 +52,23 @@ class RateLimitFilterTests {
 	@Test
 	void filterOfTheBucket4jStarterUsesTheSharedBuckets() {
 		assertThat(IntStream.range(0, 3).map((request) -> get("/search").statusCode())).containsExactly(404, 404, 429);
+	}
+
+	@Test
+	void changedLimitOfAConfiguredFilterHoldsForKnownClients(@Autowired SyncCacheResolver buckets) {
+		assertThat(IntStream.of(1, 1, 2, 2, 2).mapToObj((capacity) -> grants(buckets, capacity))).containsExactly(true,
+				false, true, true, false);
+	}
+
+	private static boolean grants(SyncCacheResolver buckets, int capacity) {
+		BucketConfiguration daily = BucketConfiguration.builder()
+			.addLimit((limit) -> limit.capacity(capacity).refillIntervally(capacity, Duration.ofDays(1)))
+			.build();
+		MetricBucketListener listener = new MetricBucketListener("buckets", List.of(), List.of(), List.of());
+		return buckets.resolve("buckets")
+			.tryConsumeAndReturnRemaining("ann", 1, false, daily, listener, 1, TokensInheritanceStrategy.RESET)
+			.getRateLimitResult()
+			.isConsumed();
 	}
 
 	private HttpResponse<Void> get(String path) {
