@@ -1,5 +1,6 @@
 package io.omnipaxos.node;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,6 +168,23 @@ class SharedStorageNodeTests {
 		this.database.connect().renew(new NodeId(99), "old", Map.of());
 
 		assertThat(Release.lowest(start().log)).isEqualTo(Release.V0_0_5);
+	}
+
+	@Test
+	void anInstanceKnowsTheReleasesIfTheApplicationWrapsItsTransport() {
+		SharedTransport shared = new SharedTransport(this.database::connect, new MemoryStorageFactory("node", 0),
+				"host");
+		Transport wrapper = (Transport) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { Transport.class }, (proxy, method, arguments) -> method.invoke(shared, arguments));
+		OmniPaxosConfig config = new OmniPaxosConfig(SharedStorage.CONFIGURATION, ServerConfig.of(new NodeId(2)));
+		try (OmniPaxosNode node = shared.configure(OmniPaxosNode.builder(config))
+			.transport(wrapper)
+			.log(TEXTS)
+			.build()) {
+			node.start();
+
+			assertThat(Release.lowest(node.log(TEXTS))).isEqualTo(Release.CURRENT);
+		}
 	}
 
 	@Test

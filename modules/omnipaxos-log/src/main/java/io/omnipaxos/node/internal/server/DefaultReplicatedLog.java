@@ -121,8 +121,8 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 		return this.life.releases.lowestRelease();
 	}
 
-	void starting(Replica starting, Release.Source releases) {
-		this.life.releases = releases;
+	void starting(Replica starting, Release.Source peers) {
+		this.life.releases = (this.participants instanceof Release.Source own) ? own : peers;
 		this.gate.starting(starting);
 		synchronized (this.life) {
 			this.life.replica = starting;

@@ -45,7 +45,6 @@ import io.omnipaxos.node.internal.members.PeerStorages;
 import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.PeerReleases;
-import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -294,9 +293,8 @@ public final class NodeRuntime implements TransportHandler {
 
 	private void run(Map<String, Replica> opened) {
 		Set<String> dropped = TypeCheck.warnOfUnnamed(this.storage, opened.keySet());
-		Release.Source lowest = (this.transport instanceof Release.Source own) ? own : this.releases;
 		// First, as a listener that is told of a replica may use its log immediately.
-		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), lowest));
+		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), this.releases));
 		this.vote.check(this.config.server().pid(), this.storage.storageId());
 		if (this.voters != null || this.fixedVoters != null) {
 			opened.values().forEach((replica) -> replica.compactions().keepForNewNodes());
@@ -316,7 +314,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.logs.forEach((log) -> steps.add(() -> log.tick(this.keepForListeners)));
 		snapshots.forEach((regular) -> steps.add(regular::tick));
 		steps.addAll(List.of(upkeep::tick, others::tick, memberChanges::tick));
-		if (lowest instanceof PeerReleases) {
+		if (Participants.haveVotes(this.transport)) {
 			steps.add(() -> this.releases.tick(others.idle(), System.nanoTime()));
 		}
 		this.ticks.start(new NodeTicks(this.config.server(), opened.values(), this.transport, steps,

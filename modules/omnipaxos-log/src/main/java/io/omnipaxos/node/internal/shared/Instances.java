@@ -13,6 +13,7 @@ import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
@@ -21,7 +22,7 @@ import io.omnipaxos.node.internal.server.Participants;
  * The running instances that have a log in a shared storage. They know only what they
  * have written into the {@link Roster}, up to a few seconds ago. Thread-safe.
  */
-final class Instances implements Participants {
+final class Instances implements Participants, Release.Source {
 
 	private final DefaultReplicatedLog<?> log;
 
@@ -118,6 +119,11 @@ final class Instances implements Participants {
 	public Optional<Boolean> hasEffect(NodeId node, String effect) {
 		Stream<Instance> row = this.view.rows().stream().filter((one) -> one.id().equals(node));
 		return Optional.of(row.anyMatch((one) -> one.facts().containsKey(effectFact(effect))));
+	}
+
+	@Override
+	public int lowestRelease() {
+		return this.transport.roster().map(Roster::lowestRelease).orElse(Release.PREVIOUS);
 	}
 
 	@Override

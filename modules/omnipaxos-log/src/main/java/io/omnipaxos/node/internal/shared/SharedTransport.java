@@ -36,7 +36,6 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.Transport.LocalNode;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.TransportHandler;
-import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.ClockAnswer;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
@@ -46,7 +45,7 @@ import io.omnipaxos.node.internal.server.Participants;
  * instances share. It has two threads with a connection each, for any number of logs.
  * Thread-safe.
  */
-public final class SharedTransport implements Transport, Participants.Source, Release.Source {
+public final class SharedTransport implements Transport, Participants.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(SharedTransport.class);
 
@@ -237,6 +236,10 @@ public final class SharedTransport implements Transport, Participants.Source, Re
 		return Optional.ofNullable(this.running).map(Running::loop);
 	}
 
+	Optional<Roster> roster() {
+		return Optional.ofNullable(this.running).map(Running::roster);
+	}
+
 	/**
 	 * Returns the lengths of the logs, by name, once a single query has shown the end of
 	 * each.
@@ -246,16 +249,9 @@ public final class SharedTransport implements Transport, Participants.Source, Re
 		return loop().orElseThrow(() -> new IllegalStateException("This node has not been started")).nextLengths();
 	}
 
-	@Override
-	public int lowestRelease() {
-		Running now = this.running;
-		return (now != null) ? now.roster().lowestRelease() : Release.PREVIOUS;
-	}
-
 	/** Describes the lost histories that any instance has found in the last day. */
 	public List<String> losses() {
-		Running now = this.running;
-		return (now != null) ? now.roster().losses() : List.of();
+		return roster().map(Roster::losses).orElse(List.of());
 	}
 
 	@Override
@@ -280,8 +276,7 @@ public final class SharedTransport implements Transport, Participants.Source, Re
 
 	@Override
 	public Map<NodeId, String> names() {
-		Running now = this.running;
-		Map<NodeId, String> names = new TreeMap<>((now != null) ? now.roster().names() : Map.of());
+		Map<NodeId, String> names = new TreeMap<>(roster().map(Roster::names).orElse(Map.of()));
 		names.put(SharedStorage.VOTER, VOTER_NAME);
 		return names;
 	}
