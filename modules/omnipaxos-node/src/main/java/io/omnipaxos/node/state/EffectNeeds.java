@@ -128,9 +128,8 @@ final class EffectNeeds {
 			}
 			if (!silent.isEmpty()) {
 				throw new StateUnavailableException(
-						("Nodes %s have not answered whether they have the effect %s. They are not running, or"
-								+ " have an earlier release: start or upgrade them first, or remove them from"
-								+ " the cluster")
+						("Nodes %s have not answered whether they have the effect %s. Start them first, or"
+								+ " remove them from the cluster")
 							.formatted(silent, effect),
 						null);
 			}

@@ -138,7 +138,7 @@ class Gathering {
 
 	/** Returns how many other members with a disk have answered lately. */
 	long disks() {
-		return members().filter(Member::hasDisk).count();
+		return members().filter(Member::disk).count();
 	}
 
 	/** Returns whether an instance is starting that is in no cluster yet. */
@@ -234,7 +234,7 @@ class Gathering {
 				return new Step.Join(member);
 			}
 		}
-		return holding.stream().anyMatch(Member::hasDisk) ? Step.Wait.FOR_DISKS : Step.Wait.FOR_VOTERS;
+		return holding.stream().anyMatch(Member::disk) ? Step.Wait.FOR_DISKS : Step.Wait.FOR_VOTERS;
 	}
 
 	private void pledge(Pledge own, long now) {

@@ -85,13 +85,12 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 	 * @param second where it finds another cluster of this name that takes the writes, or
 	 * an empty text
 	 * @param entries number of decided entries in all logs
-	 * @param disk whether the storage of the member outlives its process; {@code null} if
-	 * that is not known
+	 * @param disk whether the storage of the member outlives its process
 	 * @param age for how many milliseconds the member has run in this cluster, if it has
 	 * found it itself; {@code null} otherwise
 	 */
 	record Member(Map<String, String> logs, int configurationId, Map<Long, String> voters, boolean serves,
-			boolean holds, String second, long entries, @Nullable Boolean disk, @Nullable Long age) {
+			boolean holds, String second, long entries, boolean disk, @Nullable Long age) {
 
 		Member {
 			logs = Map.copyOf(logs);
@@ -131,10 +130,6 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 				.filter((peer) -> !peer.holdsAnotherLog())
 				.mapToLong(PeerStatus::decidedIndex)
 				.reduce(log.indexes().decided(), Math::max);
-		}
-
-		boolean hasDisk() {
-			return Boolean.TRUE.equals(this.disk);
 		}
 
 		/** Returns whether both are certainly members of the same cluster. */

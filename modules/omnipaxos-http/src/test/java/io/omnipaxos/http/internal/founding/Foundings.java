@@ -96,7 +96,7 @@ final class Foundings {
 		private Greeting greeting() {
 			Set<Ticket> set = this.founded;
 			return this.gathering.greeting((set != null || this.joined)
-					? new Member(Map.of(), 1, Map.of(), set != null, true, "", 1, null, null) : null);
+					? new Member(Map.of(), 1, Map.of(), set != null, true, "", 1, false, null) : null);
 		}
 
 		private void step() {

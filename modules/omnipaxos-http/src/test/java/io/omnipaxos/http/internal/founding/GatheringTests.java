@@ -200,7 +200,7 @@ class GatheringTests {
 	@Test
 	void anInstanceJoinsTheClusterThatServes() {
 		Seeker one = new Seeker(1, 3);
-		Member member = new Member(Map.of("words", "7"), 4, Map.of(8L, "at 8"), true, true, "", 1, null, null);
+		Member member = new Member(Map.of("words", "7"), 4, Map.of(8L, "at 8"), true, true, "", 1, false, null);
 		one.receive(one.greeting(null), 0);
 		one.receive(new Seeker(8, 3).greeting(member), 0);
 
@@ -224,7 +224,7 @@ class GatheringTests {
 	void noClusterIsFoundedNextToOneThatHasLostItsMajority() {
 		List<Seeker> all = instances(3, 3);
 		Greeting left = new Seeker(8, 3)
-			.greeting(new Member(Map.of("words", "7"), 4, Map.of(), false, true, "", 1, null, null));
+			.greeting(new Member(Map.of("words", "7"), 4, Map.of(), false, true, "", 1, false, null));
 		all.forEach((one) -> one.receive(left, 0));
 		meet(all, 0);
 

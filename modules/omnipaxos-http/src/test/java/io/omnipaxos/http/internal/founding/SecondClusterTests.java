@@ -20,7 +20,7 @@ class SecondClusterTests {
 	}
 
 	private static Member member(Map<String, String> logs, long entries) {
-		return new Member(logs, 1, Map.of(), true, true, "", entries, null, null);
+		return new Member(logs, 1, Map.of(), true, true, "", entries, false, null);
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class SecondClusterTests {
 
 	@Test
 	void membersTellEachOther() {
-		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", 1, null, null);
+		Member informed = new Member(HIGHER.logs(), 1, Map.of(), true, true, "at 1", 1, false, null);
 
 		assertThat(this.clusters.receive("at 2", HIGHER, informed, 0)).isFalse();
 		assertThat(this.clusters.objection(0)).contains("at 1");
@@ -91,7 +91,7 @@ class SecondClusterTests {
 
 	@Test
 	void aClusterWithoutAMajorityStopsNoOther() {
-		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", 1, null, null);
+		Member cutOff = new Member(LOWER.logs(), 1, Map.of(), false, true, "", 1, false, null);
 
 		assertThat(this.clusters.receive("at 1", HIGHER, cutOff, 0)).isTrue();
 		assertThat(this.clusters.objection(0)).isNull();

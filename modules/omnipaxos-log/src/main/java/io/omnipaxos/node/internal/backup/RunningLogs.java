@@ -62,8 +62,7 @@ public final class RunningLogs implements AutoCloseable {
 			if (pause.compareTo(longestPause) > 0) {
 				throw new IllegalStateException(
 						"The logs have kept growing during a pause of the writes, so a copy could"
-								+ " have a write without an earlier one. Nodes may be overloaded, or of an earlier release,"
-								+ " which does not pause");
+								+ " have a write without an earlier one. Nodes may be overloaded");
 			}
 			pauses.begin(pause);
 			ends = endsAtStandstill(pause, timeout);

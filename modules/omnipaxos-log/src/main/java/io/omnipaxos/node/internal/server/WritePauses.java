@@ -11,8 +11,7 @@ import io.omnipaxos.node.Transport;
 /**
  * Has the appends of all nodes wait for a short time, so that a backup finds a moment at
  * which no log grows. Each node ends its own pause, so a node that fails leaves none
- * behind. Nothing may rely on a pause: requests can be lost, and earlier releases ignore
- * them. Thread-safe.
+ * behind. Nothing may rely on a pause: requests can be lost. Thread-safe.
  */
 public final class WritePauses {
 
