@@ -65,19 +65,27 @@ public final class Abstention {
 		}
 	}
 
-	/** Looks at a message before the protocol gets it. */
-	void inspect(Envelope envelope, OmniPaxos core) {
+	/** Passes a message to the protocol, which abstains first if it has to. */
+	void pass(Envelope envelope, OmniPaxos core) {
+		endWatchIfFounder(core);
+		if (this.watching && showsBeginning(envelope)) {
+			begin();
+		}
+		applyTo(core);
+		core.onMessage(envelope);
+		// The next tick may replace a promise to another node with this node's own
+		// ballot.
+		endWatchIfFounder(core);
+	}
+
+	private void endWatchIfFounder(OmniPaxos core) {
 		if (this.watching) {
 			ReplicaStatus own = core.status();
 			boolean promised = own.promise().n() > 0 && !own.promise().pid().equals(own.pid());
 			if (promised || own.acceptedRound().n() > 0 || own.indexes().accepted() > 0) {
 				this.watching = false;
 			}
-			else if (showsBeginning(envelope)) {
-				begin();
-			}
 		}
-		applyTo(core);
 	}
 
 	private static boolean showsBeginning(Envelope envelope) {

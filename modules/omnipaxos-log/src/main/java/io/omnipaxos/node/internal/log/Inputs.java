@@ -111,8 +111,7 @@ final class Inputs {
 			endVotesIfReplaced();
 			for (Envelope envelope : envelopes) {
 				if (this.admitted.test(envelope)) {
-					this.abstention.inspect(envelope, this.core);
-					this.core.onMessage(envelope);
+					this.abstention.pass(envelope, this.core);
 				}
 			}
 			count += envelopes.size();
