@@ -20,7 +20,7 @@ class DocumentationTests {
 		val quoted = Regex("```kotlin\\n(.*?)```", RegexOption.DOT_MATCHES_ALL)
 			.findAll(Path.of("../../docs/guides/kotlin.md").readText()).map { plain(it.groupValues[1]) }.toList()
 
-		assertThat(quoted).hasSize(3).allSatisfy { code -> assertThat(sources).anyMatch { code in it } }
+		assertThat(quoted).hasSize(4).allSatisfy { code -> assertThat(sources).anyMatch { code in it } }
 	}
 
 	private fun plain(code: String) = code.replace(Regex("\\s+"), " ").trim()
