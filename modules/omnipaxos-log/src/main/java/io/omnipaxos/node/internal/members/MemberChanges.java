@@ -11,6 +11,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 
 import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -84,6 +85,7 @@ public final class MemberChanges {
 	 * @param dropped logs in its storage that its release does not have
 	 * @param transport transport of the node
 	 * @param exchange asks other nodes
+	 * @param mayRemember whether one of them can be expected to know how far a disk was
 	 * @param transportPeers nodes that this one talks to
 	 * @param remembered storages that it remembers of them
 	 * @param rules how voters are chosen if nodes come and go, or {@code null} if
@@ -91,8 +93,9 @@ public final class MemberChanges {
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
 	 */
 	public MemberChanges(OmniPaxosConfig config, StorageFactory storage, Map<String, Replica> replicas,
-			Set<String> dropped, Transport transport, PeerExchange exchange, TransportPeers transportPeers,
-			PeerStorageIds remembered, @Nullable VoterRules rules, @Nullable String fixedVoters) {
+			Set<String> dropped, Transport transport, PeerExchange exchange, Predicate<NodeId> mayRemember,
+			TransportPeers transportPeers, PeerStorageIds remembered, @Nullable VoterRules rules,
+			@Nullable String fixedVoters) {
 		this.fixedVoters = fixedVoters;
 		this.self = config.server().pid();
 		this.storageId = storage.storageId();
@@ -110,7 +113,8 @@ public final class MemberChanges {
 		boolean fixedIds = rules == null && fixedVoters == null;
 		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
 		String disk = (inMemory || this.storageId.isEmpty() || fixedVoters != null) ? null : this.storageId;
-		this.olderCopies = new OlderCopies(disk, exchange, this.forgottenVotes, this.lostWrites, this.context);
+		this.olderCopies = new OlderCopies(disk, exchange, mayRemember, this.forgottenVotes, this.lostWrites,
+				this.context);
 		this.names = (rules != null && disk != null && !replicas.isEmpty())
 				? new VoterNames(storage, transport, this.context) : null;
 		this.chosen = (rules != null && !replicas.isEmpty()) ? new ChosenVoters(rules, this::isAtWork, this.context)

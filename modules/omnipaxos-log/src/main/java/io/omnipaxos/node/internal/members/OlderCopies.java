@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.LogDivergedException;
@@ -57,11 +58,19 @@ final class OlderCopies {
 	 */
 	private static final int UNANSWERED = 4;
 
+	/**
+	 * The same for a peer that should know them, and may only be slow. One that can't
+	 * answer must not stop the cluster.
+	 */
+	private static final int OVERDUE = 75;
+
 	private static final JsonMapper JSON = JsonMapper.shared();
 
 	private final @Nullable String storageId;
 
 	private final PeerExchange exchange;
+
+	private final Predicate<NodeId> mayRemember;
 
 	private final ForgottenVotes votes;
 
@@ -80,11 +89,13 @@ final class OlderCopies {
 	 * Answers the other nodes from now on. Called before the logs start.
 	 * @param storageId identity of this node's disk, or {@code null} if it has none, and
 	 * only remembers those of others
+	 * @param mayRemember whether a peer can be expected to answer
 	 */
-	OlderCopies(@Nullable String storageId, PeerExchange exchange, ForgottenVotes votes, LostWrites lostWrites,
-			ChangeContext context) {
+	OlderCopies(@Nullable String storageId, PeerExchange exchange, Predicate<NodeId> mayRemember, ForgottenVotes votes,
+			LostWrites lostWrites, ChangeContext context) {
 		this.storageId = storageId;
 		this.exchange = exchange;
+		this.mayRemember = mayRemember;
 		this.votes = votes;
 		this.lostWrites = lostWrites;
 		this.context = context;
@@ -130,7 +141,8 @@ final class OlderCopies {
 	}
 
 	private void ask(String disk, NodeId peer, Contact contact) {
-		if (contact.answersLogs.getAndSet(false) && ++contact.unanswered == UNANSWERED) {
+		int periods = this.mayRemember.test(peer) ? OVERDUE : UNANSWERED;
+		if (contact.answersLogs.getAndSet(false) && ++contact.unanswered >= periods) {
 			open(peer, contact);
 		}
 		Progress progress = new Progress(byLog((log) -> log.progress().durable()), this.votes.isAtWork());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -56,6 +57,8 @@ public final class MessageExchange implements PeerExchange {
 	private volatile Map<String, Answerer> furtherAnswerers = Map.of();
 
 	private final Map<Long, Asked> asked = new ConcurrentHashMap<>();
+
+	private final Set<NodeId> askers = ConcurrentHashMap.newKeySet();
 
 	private final OccasionalThread thread;
 
@@ -126,6 +129,7 @@ public final class MessageExchange implements PeerExchange {
 		List<Envelope> others = new ArrayList<>(messages.size());
 		for (Envelope envelope : messages) {
 			if (envelope.message() instanceof Question question) {
+				this.askers.add(envelope.from());
 				later(() -> onQuestion(envelope.from(), question));
 			}
 			else if (envelope.message() instanceof Answer answer) {
@@ -136,6 +140,11 @@ public final class MessageExchange implements PeerExchange {
 			}
 		}
 		return others;
+	}
+
+	/** Returns whether a question of a peer has arrived, even if it still waits. */
+	boolean wasAskedBy(NodeId peer) {
+		return this.askers.contains(peer);
 	}
 
 	private void later(Runnable task) {

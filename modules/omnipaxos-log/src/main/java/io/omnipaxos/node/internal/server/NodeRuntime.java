@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -45,6 +46,7 @@ import io.omnipaxos.node.internal.members.PeerStorages;
 import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.PeerReleases;
+import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -305,8 +307,11 @@ public final class NodeRuntime implements TransportHandler {
 		this.maintenance = new ClusterMaintenance(upkeep, () -> others.peers().addresses().keySet(), this.exchange,
 				this::log);
 		new WritePauses(this.logs, this.transport, this.exchange).answerPeers();
+		// Each node asks a new peer for its release, if its transport can carry that.
+		Predicate<NodeId> mayRemember = (peer) -> this.exchange.wasAskedBy(peer)
+				&& !this.releases.isBefore(peer, Release.V0_1_0);
 		MemberChanges memberChanges = new MemberChanges(this.config, this.storage, opened, dropped, this.transport,
-				this.exchange, others, this.peerStorages, this.voters, this.fixedVoters);
+				this.exchange, mayRemember, others, this.peerStorages, this.voters, this.fixedVoters);
 		opened.values().forEach(Replica::start);
 		this.changes = memberChanges;
 		List<Runnable> steps = new ArrayList<>();
