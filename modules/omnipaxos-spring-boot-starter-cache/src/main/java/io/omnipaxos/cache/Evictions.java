@@ -281,7 +281,7 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		renew();
 		try {
 			if (!this.firstLease.await(EvictionTable.LEASE.toMillis(), TimeUnit.MILLISECONDS)) {
-				logger.info("Caches are bypassed until the cluster has a majority");
+				logger.info("Caches are bypassed until the cluster answers");
 			}
 		}
 		catch (InterruptedException ex) {

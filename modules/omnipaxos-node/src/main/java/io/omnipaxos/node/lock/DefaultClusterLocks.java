@@ -93,8 +93,8 @@ final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 		check(atLeast, lease);
 		LockRequest<Optional<ClusterLock>> request = new LockRequest<>();
 		Alarm patience = new Alarm(() -> request.completeExceptionally(new TimeoutException(
-				("The cluster has not answered within %s whether the lock %s is free. Check whether a majority"
-						+ " of the nodes is running")
+				("The cluster has not answered within %s whether the lock %s is free. Check whether the database"
+						+ " is available, or a majority of the nodes run and reach each other")
 					.formatted(this.lease, name))),
 				this.threads);
 		patience.set(this.lease.toNanos());

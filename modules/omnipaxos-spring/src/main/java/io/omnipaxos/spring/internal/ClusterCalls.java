@@ -35,8 +35,8 @@ public final class ClusterCalls {
 		catch (TimeoutException ex) {
 			answer.cancel(false);
 			throw new IllegalStateException(
-					("%s: the cluster has not answered within %s ms. Check whether a majority of the nodes run,"
-							+ " and reach each other")
+					("%s: the cluster has not answered within %s ms. Check whether the database is available,"
+							+ " or a majority of the nodes run and reach each other")
 						.formatted(wanted, patience.toMillis()),
 					ex);
 		}

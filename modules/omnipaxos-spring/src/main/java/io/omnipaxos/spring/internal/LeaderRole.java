@@ -195,8 +195,10 @@ public final class LeaderRole {
 		}
 		catch (TimeoutException ex) {
 			this.unknown = known;
-			logger.warn("No node got the role {} within {}, and its methods don't run until then. Check whether"
-					+ " a majority of the nodes run, and reach each other", this.name, UNDECIDED);
+			logger.warn(
+					"No node got the role {} within {}, and its methods don't run until then. Check whether"
+							+ " the database is available, or a majority of the nodes run and reach each other",
+					this.name, UNDECIDED);
 		}
 		catch (ExecutionException ex) {
 			logger.debug("Can't determine which node has the role {}", this.name, ex);

@@ -116,7 +116,7 @@ class ClusterLockProviderTests extends AbstractExtensibleLockProviderIntegration
 		try {
 			assertThatExceptionOfType(LockException.class)
 				.isThrownBy(() -> cutOff.lock(lockConfig(this.LOCK_NAME1, Duration.ofMinutes(5), Duration.ZERO)))
-				.withMessageContaining("Check whether a majority of the nodes run");
+				.withMessageContaining("Check whether the database is available, or a majority of the nodes run");
 		}
 		finally {
 			cluster.heal();
