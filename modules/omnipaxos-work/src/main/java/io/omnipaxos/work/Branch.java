@@ -39,6 +39,12 @@ final class Branch {
 	 */
 	final @Nullable CompletableFuture<Void> lost;
 
+	/**
+	 * Completes once another branch of its race may stop it. If it begins with a message,
+	 * it first looks for that, which may have arrived before the other's.
+	 */
+	final CompletableFuture<Void> stoppable = new CompletableFuture<>();
+
 	final Trail trail = new Trail();
 
 	Branch(@Nullable String last, @Nullable Fork fork) {
@@ -74,6 +80,9 @@ final class Branch {
 	void note(Trail.Mark mark) {
 		if (this.lost != null) {
 			this.trail.add(mark);
+		}
+		if (!(mark instanceof Trail.Visited step && step.kind() == Step.Kind.MESSAGE)) {
+			this.stoppable.complete(null);
 		}
 	}
 

@@ -271,6 +271,14 @@ final class Journal {
 		changed.forEach((name) -> this.work.steps().compute(name, (same, before) -> stored.get(name)));
 	}
 
+	/** Returns the {@link Work.Message#arrival} of the message that a step has taken. */
+	long arrival(Branch current, String name) {
+		return ask(current, () -> this.host.readLocal((table) -> {
+			Work own = table.work(this.work.id(), this.turn);
+			return (own != null) ? own.arrival(name) : 0L;
+		}));
+	}
+
 	/** Returns whether one of these is among the {@link Work#children} of the work. */
 	boolean hasAnyChild(Branch current, List<String> ids) {
 		return ask(current, () -> this.host.read((table) -> {

@@ -151,8 +151,9 @@ final class Race<R extends @Nullable Object> {
 			// again.
 			Fork.join(this.contenders.stream().map(Contender::result).toList());
 		}
-		int position = Collections.min(this.finishers, Comparator
-			.comparingLong((one) -> this.contenders.get(one).branch().trail.end(this.journal.work.steps())));
+		int position = Collections.min(this.finishers,
+				Comparator.comparingLong((one) -> this.contenders.get(one).branch().trail.end(this.journal.work.steps(),
+						(step) -> this.journal.arrival(this.parent, step))));
 		store(position, false);
 		return position;
 	}
@@ -163,7 +164,7 @@ final class Race<R extends @Nullable Object> {
 		contender.result().whenComplete((value, failure) -> {
 			if (contender.branch().left == null && contender.thrown().stream().allMatch(this.decisive)) {
 				this.finishers.add(position);
-				this.contenders.forEach(Contender::stop);
+				this.contenders.forEach((other) -> other.branch().stoppable.thenRun(other::stop));
 			}
 		});
 	}

@@ -148,6 +148,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 				String wanted = Names.ofMessage(name);
 				inbox.stream().filter((message) -> message.name().equals(wanted)).findFirst().ifPresent((message) -> {
 					inbox.remove(message);
+					work.taken(name, message);
 					table.grow(work, -message.length());
 					table.force(work, name,
 							work.step(name).ended(Phase.DONE, message.json(), at.time().toEpochMilli()));
@@ -220,7 +221,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 		private void abandon(WorkTable table, Work work, String name, Kind kind, Applied at) {
 			Step step = work.steps.getOrDefault(name, Step.waiting(kind, null, null));
 			if (step.hasMessage()) {
-				Message message = new Message(Names.ofMessage(name), String.valueOf(step.text()));
+				Message message = new Message(Names.ofMessage(name), String.valueOf(step.text()), work.arrival(name));
 				work.openInbox().add(0, message);
 				table.grow(work, message.length());
 			}

@@ -238,7 +238,8 @@ public interface Steps {
 	 * that ends first. The others are cancelled: their running steps are interrupted,
 	 * their children are undone, and the steps that they have added with
 	 * {@link #onCancel} run. A message that one of them has taken as its last step is
-	 * kept for the next call of {@link #next}.
+	 * kept for the next call of {@link #next}. Among branches that only call
+	 * {@code next}, the message that arrived first wins.
 	 * <p>
 	 * A branch that throws a {@link StepFailedException} drops out. One that throws
 	 * anything else has ended, and this throws its exception.

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.Names.Compensation;
@@ -58,15 +60,26 @@ final class Trail {
 	}
 
 	/**
-	 * Returns when its last step has ended. Those that have run in this run have no time
-	 * yet, and come last.
+	 * Returns when its last step has ended, in microseconds. A message counts from its
+	 * arrival, however late it was taken.
+	 * @param arrivals returns the arrival of the message that a step has taken
 	 */
-	long end(Map<String, Step> stored) {
-		return all(Visited.class).flatMap((visited) -> visited.find(stored).stream())
-			.filter(Step::hasEnded)
-			.mapToLong((step) -> (step.time() != 0) ? step.time() : Step.NEVER)
+	long end(Map<String, Step> stored, ToLongFunction<String> arrivals) {
+		return all(Visited.class)
+			.mapToLong((visited) -> visited.find(stored)
+				.filter(Step::hasEnded)
+				.map((step) -> step.hasMessage() ? arrivals.applyAsLong(visited.name()) : end(step))
+				.orElse(0L))
 			.max()
 			.orElse(0);
+	}
+
+	/**
+	 * A step comes after the messages of its millisecond. One that has run in this run
+	 * has no time yet, and comes last.
+	 */
+	private static long end(Step step) {
+		return (step.time() != 0) ? TimeUnit.MILLISECONDS.toMicros(step.time() + 1) - 1 : Step.NEVER;
 	}
 
 	sealed interface Mark permits Visited, Forked, Compensation {

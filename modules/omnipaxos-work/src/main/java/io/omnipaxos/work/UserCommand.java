@@ -99,7 +99,9 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			if (work.hasEnded() || work.cancelling) {
 				return false;
 			}
-			deliver(table, work, at);
+			Message message = work.newMessage(this.name, this.json, at.time().toEpochMilli());
+			deliver(table, work, message, at);
+			work.lastArrival = message.arrival();
 			if (work.messageKeys == null) {
 				work.messageKeys = new TreeSet<>();
 			}
@@ -108,7 +110,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			return true;
 		}
 
-		private void deliver(WorkTable table, Work work, Applied at) {
+		private void deliver(WorkTable table, Work work, Message message, Applied at) {
 			long now = at.time().toEpochMilli();
 			String waiting = work.waiting()
 				.filter((step) -> step.getValue().kind() == Kind.MESSAGE && now < step.getValue().end()
@@ -118,9 +120,9 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 				.orElse(null);
 			if (waiting != null) {
 				table.wake(this.id, work, waiting, work.step(waiting).ended(Phase.DONE, this.json, now), at);
+				work.taken(waiting, message);
 				return;
 			}
-			Message message = new Message(this.name, this.json);
 			table.check(work.length + message.length());
 			work.openInbox().add(message);
 			table.grow(work, message.length());

@@ -111,6 +111,7 @@ record Waits(Journal journal) {
 		Step known = this.journal.enter(current, name, Kind.MESSAGE);
 		String after = current.pass(name);
 		Step step = (known != null) ? known : receive(current, name, Step.waiting(Kind.MESSAGE, after, time));
+		current.stoppable.complete(null);
 		if (step == null) {
 			throw Journal.pause(current, topic);
 		}

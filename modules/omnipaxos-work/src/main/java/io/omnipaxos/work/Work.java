@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,6 +123,14 @@ final class Work {
 	/** The keys of the messages before these, once it has restarted with many. */
 	@Nullable Set<String> earlierMessageKeys;
 
+	/** The {@link Message#arrival} of its latest message. */
+	@NotCompared
+	long lastArrival;
+
+	/** Those of the messages that its steps have taken, by step, or {@code null}. */
+	@NotCompared
+	@Nullable Map<String, Long> arrivals;
+
 	/** How often it has restarted. */
 	int round;
 
@@ -202,6 +211,23 @@ final class Work {
 		return this.inbox;
 	}
 
+	/** Returns a message that arrives now, which is given in milliseconds. */
+	Message newMessage(String name, String json, long now) {
+		return new Message(name, json, Math.max(TimeUnit.MILLISECONDS.toMicros(now), this.lastArrival + 1));
+	}
+
+	/** Keeps the arrival of a message that a step has taken. */
+	void taken(String step, Message message) {
+		if (this.arrivals == null) {
+			this.arrivals = new TreeMap<>();
+		}
+		this.arrivals.put(step, message.arrival());
+	}
+
+	long arrival(String step) {
+		return (this.arrivals != null) ? this.arrivals.getOrDefault(step, 0L) : 0;
+	}
+
 	/** Returns whether its method has stored a step. */
 	boolean hasBegun() {
 		return this.steps.entrySet()
@@ -216,6 +242,7 @@ final class Work {
 		this.failedSteps.clear();
 		this.children = null;
 		this.calls = null;
+		this.arrivals = null;
 		if (this.deadline != null) {
 			at.cancelLater(Names.ofDeadline(this.key));
 			this.deadline = null;
@@ -337,8 +364,13 @@ final class Work {
 	record Parent(String id, String key, String step) {
 	}
 
-	/** A message that was sent before the method came to it. */
-	record Message(String name, String json) {
+	/**
+	 * A message that no step has taken yet.
+	 *
+	 * @param arrival when it was stored, in microseconds, and always after the previous
+	 * one. It is zero if an older release has applied that
+	 */
+	record Message(String name, String json, @NotCompared long arrival) {
 
 		int length() {
 			return this.name.length() + this.json.length();

@@ -72,16 +72,28 @@ class RaceTests {
 	}
 
 	@Test
-	void aLoopThatWaitsForEitherMessageLosesNone() {
-		answer(work.start("select", Racers::select, 12));
-		for (int i = 0; i < 6; i++) {
-			answer(work.send("select", "letter", "" + (char) ('a' + i), "m" + i));
-			answer(work.send("select", "digit", "" + i, "m" + i));
-		}
-		answer(work.answer("select", "go", true));
+	void aLoopTakesABacklogOfMessagesInTheOrderOfTheirArrival() {
+		answer(work.start("backlog", Racers::select, 12));
+		send("backlog", "012abcd3e45f");
+		answer(work.answer("backlog", "go", true));
 
-		assertThat(result("select").replaceAll("\\d", "")).isEqualTo("abcdef");
-		assertThat(result("select").replaceAll("\\D", "")).isEqualTo("012345");
+		assertThat(result("backlog")).isEqualTo("012abcd3e45f");
+	}
+
+	@Test
+	void aLoopThatAlreadyWaitsTakesThemInThatOrderToo() {
+		answer(work.start("waiting", Racers::select, 12));
+		answer(work.answer("waiting", "go", true));
+		cluster.await("waiting", State.WAITING);
+		send("waiting", "0a12bcd3e45f");
+
+		assertThat(result("waiting")).isEqualTo("0a12bcd3e45f");
+	}
+
+	private static void send(String id, String characters) {
+		characters.chars()
+			.mapToObj(Character::toString)
+			.forEach((one) -> answer(work.send(id, one.matches("\\d") ? "digit" : "letter", one, one)));
 	}
 
 	@Test

@@ -3,15 +3,18 @@ package io.omnipaxos.work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.objects.internal.shape.PlainObjects;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.StoredJson.Mapper;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,6 +92,24 @@ class StoredFormatTests {
 		assertThat(Step.postponed("approval", "Not a Boolean", null))
 			.extracting(Step::kind, Step::phase, Step::after, Step::text, Step::attempts)
 			.containsExactly(Kind.RUN, Phase.WAITING, "approval", "Not a Boolean", 1);
+	}
+
+	@Test
+	void aMessageWithoutAnArrivalIsTheOldestAndHasTheSameDigest() {
+		PlainObjects<Work> objects = PlainObjects.of(Work.class);
+		Work old;
+		try (JsonParser json = JsonMapper.shared().createParser("{\"inbox\":[{\"name\":\"add\",\"json\":\"1\"}]}")) {
+			json.nextToken();
+			old = objects.read(json, new HashSet<>());
+		}
+		Work current = new Work();
+		Work.Message message = current.newMessage("add", "1", 17);
+		current.openInbox().add(message);
+		current.lastArrival = message.arrival();
+		current.taken("add#1", message);
+
+		assertThat(old.inbox).containsExactly(new Work.Message("add", "1", 0));
+		assertThat(objects.digest(old)).isEqualTo(objects.digest(current));
 	}
 
 	@Test
