@@ -2,6 +2,7 @@ package io.omnipaxos.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -13,7 +14,6 @@ import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.MemberChanges;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NodeRuntime;
-import io.omnipaxos.node.internal.server.Participants;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,7 +296,8 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * {@link #lead} does
 	 */
 	public CompletableFuture<Void> trim(String log, long index) {
-		return Callbacks.apart(hasVotes() ? this.runtime.maintenance().trim(log, index) : find(log).trim(index));
+		// With fixed voters, the log refuses on every node, so no leader has to be asked.
+		return Callbacks.apart(hasFixedVoters() ? find(log).trim(index) : this.runtime.maintenance().trim(log, index));
 	}
 
 	/**
@@ -316,7 +317,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/** Returns whether {@link #continueAlone()} is possible now. */
 	public boolean canContinueAlone() {
-		return this.runtime.hasStarted() && hasVotes() && this.runtime.changes().canContinueAlone();
+		return this.runtime.hasStarted() && objectionToVotes().isEmpty() && this.runtime.changes().canContinueAlone();
 	}
 
 	/**
@@ -324,7 +325,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * they have more entries of a log without a majority, or have continued already.
 	 */
 	public List<NodeId> nodesAhead() {
-		return (this.runtime.hasStarted() && hasVotes()) ? this.runtime.changes().nodesAhead() : List.of();
+		return this.runtime.hasStarted() ? this.runtime.changes().nodesAhead() : List.of();
 	}
 
 	/**
@@ -409,12 +410,13 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/** Runs an operation that makes no sense for instances on a shared storage. */
 	private <R> CompletableFuture<R> withVotes(Supplier<CompletableFuture<R>> operation) {
-		return hasVotes() ? Callbacks.apart(operation.get())
-				: CompletableFuture.failedFuture(new IllegalStateException(Participants.NO_VOTES));
+		return objectionToVotes()
+			.map((objection) -> CompletableFuture.<R>failedFuture(new IllegalStateException(objection)))
+			.orElseGet(() -> Callbacks.apart(operation.get()));
 	}
 
-	private boolean hasVotes() {
-		return this.logs.stream().allMatch((log) -> log.participants().haveVotes());
+	private Optional<String> objectionToVotes() {
+		return this.logs.stream().findFirst().flatMap((log) -> log.participants().objectionToVotes());
 	}
 
 }

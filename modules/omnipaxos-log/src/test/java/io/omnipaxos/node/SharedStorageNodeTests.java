@@ -32,6 +32,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.internal.backup.RunningLogs;
 import io.omnipaxos.node.internal.release.Release;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.shared.HistoryLostException;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.test.internal.MemoryDatabase;
@@ -171,7 +172,7 @@ class SharedStorageNodeTests {
 	}
 
 	@Test
-	void anInstanceKnowsTheReleasesIfTheApplicationWrapsItsTransport() {
+	void anInstanceStaysOneIfTheApplicationWrapsItsTransport() {
 		SharedTransport shared = new SharedTransport(this.database::connect, new MemoryStorageFactory("node", 0),
 				"host");
 		Transport wrapper = (Transport) Proxy.newProxyInstance(getClass().getClassLoader(),
@@ -184,6 +185,10 @@ class SharedStorageNodeTests {
 			node.start();
 
 			assertThat(Release.lowest(node.log(TEXTS))).isEqualTo(Release.CURRENT);
+			assertThat(Participants.votersOf(node)).isEmpty();
+			assertThat(Participants.of(node.log(TEXTS)).nextLengths().orElseThrow().join())
+				.containsOnlyKeys(TEXTS.name());
+			assertThat(node.canContinueAlone()).isFalse();
 		}
 	}
 
@@ -267,7 +272,7 @@ class SharedStorageNodeTests {
 		server.node.close();
 		Server restarted = start();
 		assertThat(restarted.read()).containsExactly("a", "b");
-		assertThat(restarted.transport.losses()).singleElement().asString().contains("up to index 2");
+		assertThat(Participants.of(restarted.log).losses()).singleElement().asString().contains("up to index 2");
 	}
 
 	@Test

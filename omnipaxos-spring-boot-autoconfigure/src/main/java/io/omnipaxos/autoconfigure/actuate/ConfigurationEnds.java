@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
 import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.OutcomeUnknownException;
 
@@ -73,8 +74,8 @@ record ConfigurationEnds(OmniPaxosNode node) {
 	}
 
 	private static WebEndpointResponse<ConfigurationEnding> ended(ClusterConfig next) {
-		return new WebEndpointResponse<>(
-				new ConfigurationEnding(next.configurationId(), OmniPaxosEndpoint.pidsOf(next), null));
+		return new WebEndpointResponse<>(new ConfigurationEnding(next.configurationId(),
+				next.nodes().stream().map(NodeId::value).toList(), null));
 	}
 
 	static WebEndpointResponse<ConfigurationEnding> answer(CompletableFuture<ClusterConfig> change) {

@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
@@ -84,10 +85,11 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 			@Nullable Throwable failure, Map<NodeId, PeerConnection> connections, Duration tick) {
 		ReplicaStatus status = log.status();
 		NodeId leader = log.leader().orElse(null);
-		return new LogDescriptor(role(log, status), status.role().phase(), (leader != null) ? leader.value() : null,
-				BallotDescriptor.of(status.promise()), BallotDescriptor.of(status.acceptedRound()),
-				status.indexes().compacted(), status.indexes().decided(), status.indexes().accepted(), status.pending(),
-				status.connectivity().leader(), status.full(), status.begun(), status.isStopped(), goesOnIn(status),
+		return new LogDescriptor(Participants.of(log).role(), status.role().phase(),
+				(leader != null) ? leader.value() : null, BallotDescriptor.of(status.promise()),
+				BallotDescriptor.of(status.acceptedRound()), status.indexes().compacted(), status.indexes().decided(),
+				status.indexes().accepted(), status.pending(), status.connectivity().leader(), status.full(),
+				status.begun(), status.isStopped(), goesOnIn(status),
 				(status.missingFrom() >= 0) ? status.missingFrom() : null, millis(writing), millis(heldUp),
 				(failure != null) ? failure.toString() : null, peers(Participants.of(log), status, connections, tick),
 				log.subscriptions().stream().map(SubscriptionDescriptor::of).toList(),
@@ -96,26 +98,17 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 
 	private static List<PeerDescriptor> peers(Participants participants, ReplicaStatus status,
 			Map<NodeId, PeerConnection> connections, Duration tick) {
-		if (participants.haveVotes()) {
-			return status.peers()
-				.stream()
-				.map((peer) -> PeerDescriptor.of(status, peer, connections.get(peer.pid()), tick))
-				.toList();
-		}
-		return participants.instances()
+		List<NodeId> others = participants.others();
+		Stream<PeerDescriptor> voters = status.peers()
+			.stream()
+			.filter((peer) -> others.contains(peer.pid()))
+			.map((peer) -> PeerDescriptor.of(status, peer, connections.get(peer.pid()), tick));
+		Stream<PeerDescriptor> instances = participants.instances()
 			.stream()
 			.filter((instance) -> !instance.self())
 			.map((other) -> new PeerDescriptor(other.pid(), true, null, other.index(),
-					Math.max(0, status.indexes().decided() - other.index()), null))
-			.toList();
-	}
-
-	private static String role(ReplicatedLog<?> log, ReplicaStatus status) {
-		return Participants.of(log).haveVotes() ? role(status) : log.isLeader() ? "leader" : "follower";
-	}
-
-	static String role(ReplicaStatus status) {
-		return status.learner() ? "learner" : status.role().part();
+					Math.max(0, status.indexes().decided() - other.index()), null));
+		return Stream.concat(voters, instances).toList();
 	}
 
 	static @Nullable String goesOnIn(ReplicaStatus status) {

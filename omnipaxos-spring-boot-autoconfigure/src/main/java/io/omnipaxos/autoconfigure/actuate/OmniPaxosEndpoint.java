@@ -83,26 +83,16 @@ public class OmniPaxosEndpoint {
 			logs.put(log.name(), describe(log));
 		}
 		ClusterConfig open = this.node.mayGoOnIn();
-		ClusterConfig present = this.node.configuration();
-		return new NodeDescriptor(this.node.clusterName(), present.configurationId(),
-				this.node.config().server().pid().value(), nodes(present), logs,
-				(open != null) ? open.toString() : null);
+		return new NodeDescriptor(this.node.clusterName(), this.node.configuration().configurationId(),
+				this.node.config().server().pid().value(), nodes(), logs, (open != null) ? open.toString() : null);
 	}
 
-	private List<Long> nodes(ClusterConfig present) {
-		if (!Participants.haveVotes(this.node.transport())) {
-			return this.node.logs()
-				.stream()
-				.flatMap((log) -> Participants.of(log).instances().stream())
-				.map(InstanceReport::pid)
-				.distinct()
-				.toList();
-		}
-		return pidsOf(present);
-	}
-
-	static List<Long> pidsOf(ClusterConfig cluster) {
-		return cluster.nodes().stream().map(NodeId::value).toList();
+	private List<Long> nodes() {
+		Stream<Long> voters = Participants.votersOf(this.node).stream().map(NodeId::value);
+		Stream<InstanceReport> instances = this.node.logs()
+			.stream()
+			.flatMap((log) -> Participants.of(log).instances().stream());
+		return Stream.concat(voters, instances.map(InstanceReport::pid)).distinct().toList();
 	}
 
 	/** Describes one log, or returns nothing if the node does not have it. */

@@ -52,7 +52,7 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("cluster", this.node.clusterName())
 			.withDetail("pid", shown(this.node.config().server().pid()))
 			.withDetail("logs", logs);
-		if (Participants.haveVotes(this.node.transport())) {
+		if (!Participants.votersOf(this.node).isEmpty()) {
 			builder.withDetail("disconnectedPeers", disconnectedPeers());
 		}
 	}
@@ -77,11 +77,11 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 	private Map<String, Object> details(ReplicatedLog<?> log, @Nullable HealthReason reason) {
 		Map<String, Object> details = new LinkedHashMap<>();
 		ReplicaStatus status = log.status();
-		if (!Participants.of(log).haveVotes()) {
+		if (Participants.of(log).shareStorage()) {
 			details.put("instances", Participants.of(log).instances().stream().map(InstanceReport::name).toList());
 		}
 		else {
-			details.put("role", LogDescriptor.role(status));
+			details.put("role", Participants.of(log).role());
 		}
 		log.leader().ifPresent((leader) -> details.put("leader", shown(leader)));
 		details.put("decidedIndex", status.indexes().decided());

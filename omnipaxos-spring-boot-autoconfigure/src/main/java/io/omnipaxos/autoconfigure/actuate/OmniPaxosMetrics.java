@@ -138,8 +138,9 @@ public class OmniPaxosMetrics implements MeterBinder {
 	}
 
 	private Stream<NodeId> peers() {
-		return !Participants.haveVotes(this.node.transport()) ? Stream.empty()
-				: this.node.configuration().peersOf(this.node.config().server().pid()).stream();
+		return Participants.votersOf(this.node)
+			.stream()
+			.filter((one) -> !one.equals(this.node.config().server().pid()));
 	}
 
 	/** A cluster that was found has a leader before its members change. */
@@ -224,7 +225,7 @@ public class OmniPaxosMetrics implements MeterBinder {
 			.register(registry);
 		gauge(registry, log, "omnipaxos.quorum", "Whether this node has a healthy leader, or is one",
 				(status) -> status.connectivity().leader() ? 1 : 0);
-		if (!Participants.of(log).haveVotes()) {
+		if (Participants.of(log).shareStorage()) {
 			gauge(registry, log, "omnipaxos.leader", "Whether this node leads", (status) -> log.isLeader() ? 1 : 0);
 			gauge(registry, log, "omnipaxos.instances", "Running instances that have the log in the database",
 					(status) -> Participants.of(log).instances().size());

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.PeerExchange;
+import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
 
@@ -80,14 +82,12 @@ final class ClusterReports {
 
 	/** Returns the instances on a database, or {@code null} in other modes. */
 	@Nullable List<InstanceReport> instances(String log) {
-		if (!Participants.haveVotes(this.node.transport())) {
-			return this.node.logs()
-				.stream()
-				.filter((candidate) -> candidate.name().equals(log))
-				.flatMap((known) -> Participants.of(known).instances().stream())
-				.toList();
-		}
-		return null;
+		return Participants.votersOf(this.node).isEmpty()
+				? named(log).flatMap((known) -> Participants.of(known).instances().stream()).toList() : null;
+	}
+
+	private Stream<ReplicatedLog<?>> named(String log) {
+		return this.node.logs().stream().filter((candidate) -> candidate.name().equals(log));
 	}
 
 	/** Returns the latest changes of the voters. */
@@ -102,14 +102,8 @@ final class ClusterReports {
 
 	/** The other members, and nodes without a vote that follow the log. */
 	private Set<NodeId> peers(String log) {
-		if (!Participants.haveVotes(this.node.transport())) {
-			return Set.of();
-		}
-		Set<NodeId> peers = new HashSet<>(this.node.configuration().nodes());
-		this.node.logs()
-			.stream()
-			.filter((candidate) -> candidate.name().equals(log))
-			.forEach((known) -> known.status().learners().forEach((learner) -> peers.add(learner.pid())));
+		Set<NodeId> peers = new HashSet<>(Participants.votersOf(this.node));
+		named(log).forEach((known) -> known.status().learners().forEach((learner) -> peers.add(learner.pid())));
 		peers.remove(this.node.config().server().pid());
 		return peers;
 	}

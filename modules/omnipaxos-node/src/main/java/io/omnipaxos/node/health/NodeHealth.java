@@ -257,7 +257,7 @@ public final class NodeHealth {
 	}
 
 	private HealthReason explained(ReplicatedLog<?> log, HealthReason reason) {
-		if (!Participants.of(log).haveVotes() && !log.status().connectivity().leader()) {
+		if (Participants.of(log).shareStorage() && !log.status().connectivity().leader()) {
 			String problem = Participants.of(log).problem();
 			return (problem != null) ? HealthCode.DATABASE_UNAVAILABLE.with(problem) : HealthCode.CATCHING_UP.with();
 		}

@@ -267,8 +267,7 @@ final class Comparisons {
 			.filter((answer) -> answer.version() == this.version)
 			.forEach((answer) -> holders.computeIfAbsent(answer.digest(), (digest) -> new TreeSet<>())
 				.add(answer.pid()));
-		// Nodes without a vote answer as well, and instances that have only just started.
-		int nodes = Participants.of(this.log).haveVotes() ? others() + 1 : Math.max(others() + 1, answers.size());
+		int nodes = Participants.of(this.log).count(answers.size());
 		SortedSet<Long> majority = holders.values()
 			.stream()
 			.filter((same) -> same.size() > nodes / 2)

@@ -157,7 +157,7 @@ final class EffectNeeds {
 	 * The state will receive the entries of the log now. Called before its thread starts.
 	 */
 	void begin() {
-		if (this.begin < 0 && this.log.participants().haveVotes()) {
+		if (this.begin < 0 && this.log.participants().lengthAtStart().isEmpty()) {
 			this.begin = Math.max(this.log.indexes().decided(), 0);
 			this.started = this.clock.running();
 			this.behind = true;
@@ -193,7 +193,7 @@ final class EffectNeeds {
 	void check(StateMachine<?> machine) {
 		// A shared storage tells the length, so the age of commands is not needed.
 		if (this.begin < 0 && machine.next() > 0) {
-			this.begin = this.log.participants().lengthAtStart();
+			this.begin = this.log.participants().lengthAtStart().orElse(-1);
 		}
 		if (this.said || this.begin < 0 || machine.next() < this.begin) {
 			return;

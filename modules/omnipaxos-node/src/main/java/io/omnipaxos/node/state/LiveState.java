@@ -101,7 +101,7 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		this.callers = new Callers(this, types, log, pid);
 		NodeId self = new NodeId(pid);
 		this.clock = new ClusterClock(self, clock, exchange, () -> log.status().configuration().peersOf(self),
-				!log.participants().haveVotes());
+				log.participants().shareStorage());
 		EffectNeeds needs = new EffectNeeds(this, log, this.callers, this.clock, exchange);
 		this.submissions = new Submissions<>(this, types, log, this.callers, this.clock, needs);
 		this.machine = image.begin();

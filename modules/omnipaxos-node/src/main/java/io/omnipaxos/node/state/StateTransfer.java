@@ -64,10 +64,7 @@ final class StateTransfer<S> {
 	}
 
 	private void takeFromPeer() {
-		if (!this.log.participants().haveVotes()) {
-			throw new IllegalStateException("Instances on a database don't send states to each other. Restart this"
-					+ " instance: it then loads the state from the database");
-		}
+		this.log.participants().checkStateTransfer();
 		List<NodeId> peers = this.comparisons.reliablePeers();
 		if (peers.isEmpty()) {
 			throw new StateUnavailableException("There is no node from which to get the state", null);

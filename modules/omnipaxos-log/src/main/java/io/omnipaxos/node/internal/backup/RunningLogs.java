@@ -1,7 +1,6 @@
 package io.omnipaxos.node.internal.backup;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +21,6 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.WritePauses;
-import io.omnipaxos.node.internal.shared.SharedTransport;
 
 /**
  * The logs of a running node, as the source of a copy. Writes continue during the copy.
@@ -53,9 +51,10 @@ public final class RunningLogs implements AutoCloseable {
 	 */
 	public List<LogIndexes> confirmedEnds(Duration timeout, Duration longestPause) {
 		catchUp(timeout);
-		if (this.node.transport() instanceof SharedTransport shared) {
-			return endsIn(shared, timeout);
-		}
+		return endsByQuery(timeout).orElseGet(() -> endsByPauses(timeout, longestPause));
+	}
+
+	private List<LogIndexes> endsByPauses(Duration timeout, Duration longestPause) {
 		WritePauses pauses = new WritePauses(this.logs, this.node.transport(), this.node.exchange());
 		Optional<List<LogIndexes>> ends = endsAtStandstill(Duration.ZERO, timeout);
 		for (Duration pause = FIRST_PAUSE; ends.isEmpty(); pause = pause.multipliedBy(2)) {
@@ -88,21 +87,25 @@ public final class RunningLogs implements AutoCloseable {
 	}
 
 	/** One query of the database shows one moment, so no instance has to pause. */
-	private List<LogIndexes> endsIn(SharedTransport shared, Duration timeout) {
-		while (true) {
-			Map<String, Long> lengths = await(shared.nextLengths(), "the logs", timeout);
-			List<LogIndexes> ends = new ArrayList<>();
-			for (DefaultReplicatedLog<?> log : this.logs) {
-				long end = Objects.requireNonNull(lengths.get(log.name()));
-				await(log.awaitDecided(end), "log " + log.name(), timeout);
-				LogIndexes now = log.view().indexes();
-				ends.add(new LogIndexes(now.snapshotBase(), now.snapshotSize(), now.compacted(), end, end));
-			}
-			// A snapshot that had begun before the copy may be later than that moment.
-			if (ends.stream().allMatch((end) -> end.compacted() <= end.decided())) {
-				return ends;
-			}
+	private Optional<List<LogIndexes>> endsByQuery(Duration timeout) {
+		Optional<List<LogIndexes>> ends;
+		do {
+			ends = this.logs.stream()
+				.findFirst()
+				.flatMap((log) -> log.participants().nextLengths())
+				.map((query) -> await(query, "the logs", timeout))
+				.map((lengths) -> this.logs.stream().map((log) -> endOf(log, lengths, timeout)).toList());
 		}
+		// A snapshot that had begun before the copy may be later than that moment.
+		while (ends.orElse(List.of()).stream().anyMatch((end) -> end.compacted() > end.decided()));
+		return ends;
+	}
+
+	private static LogIndexes endOf(DefaultReplicatedLog<?> log, Map<String, Long> lengths, Duration timeout) {
+		long end = Objects.requireNonNull(lengths.get(log.name()));
+		await(log.awaitDecided(end), "log " + log.name(), timeout);
+		LogIndexes now = log.view().indexes();
+		return new LogIndexes(now.snapshotBase(), now.snapshotSize(), now.compacted(), end, end);
 	}
 
 	/** Returns the index of a read barrier in each log. */

@@ -211,8 +211,9 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 
 	@Override
 	public CompletableFuture<Appended> reconfigure(ClusterConfig next, byte[] metadata) {
-		if (!this.participants.haveVotes()) {
-			return CompletableFuture.failedFuture(new IllegalStateException(Participants.NO_VOTES));
+		Optional<String> objection = this.participants.objectionToVotes();
+		if (objection.isPresent()) {
+			return CompletableFuture.failedFuture(new IllegalStateException(objection.get()));
 		}
 		Membership members = new Membership(next, Map.of());
 		return ask((running) -> running.appends().end(Payload.of(metadata.clone()), members));
@@ -450,8 +451,7 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 	@Override
 	public boolean isLeader() {
 		ReplicatedLog<?> other = this.life.neighbour;
-		return ReplicatedLog.super.isLeader() || (other != null && other.isLeader())
-				|| (!this.participants.haveVotes() && leader().equals(Optional.of(this.config.server().pid())));
+		return this.participants.leads() || (other != null && other.isLeader());
 	}
 
 	/** Considers this log the leader while the same log of another server is. */

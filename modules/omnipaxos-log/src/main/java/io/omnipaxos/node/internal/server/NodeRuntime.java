@@ -319,7 +319,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.logs.forEach((log) -> steps.add(() -> log.tick(this.keepForListeners)));
 		snapshots.forEach((regular) -> steps.add(regular::tick));
 		steps.addAll(List.of(upkeep::tick, others::tick, memberChanges::tick));
-		if (Participants.haveVotes(this.transport)) {
+		if (this.logs.stream().noneMatch((log) -> log.participants().shareStorage())) {
 			steps.add(() -> this.releases.tick(others.idle(), System.nanoTime()));
 		}
 		this.ticks.start(new NodeTicks(this.config.server(), opened.values(), this.transport, steps,
@@ -341,7 +341,7 @@ public final class NodeRuntime implements TransportHandler {
 				log.takesSnapshotsEvery(regular::interval);
 				snapshots.add(regular);
 			}
-			else if ((this.voters != null && isInMemory()) || !log.participants().haveVotes()) {
+			else if ((this.voters != null && isInMemory()) || log.participants().shareStorage()) {
 				RegularSnapshots.warnOfGrowth(log.type());
 			}
 		}

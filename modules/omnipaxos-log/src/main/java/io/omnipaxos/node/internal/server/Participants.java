@@ -1,17 +1,22 @@
 package io.omnipaxos.node.internal.server;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.Role;
 import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.Transport;
 
 /**
  * Those who run a log: {@link Voters} that are connected to each other, or instances on a
@@ -19,28 +24,48 @@ import io.omnipaxos.node.Transport;
  */
 public interface Participants {
 
-	/** Why operations on members and leaders are refused on a shared storage. */
-	String NO_VOTES = "The logs are in the application's database, so instances have no votes, and"
-			+ " the oldest one leads. Start or stop instances instead";
-
 	static Participants of(ReplicatedLog<?> log) {
 		return (log instanceof DefaultReplicatedLog<?> own) ? own.participants() : new Voters(log);
 	}
 
-	/** Returns whether the nodes on a transport have votes, and connections. */
-	static boolean haveVotes(Transport transport) {
-		return !(transport instanceof Source);
+	/** Returns the nodes with a vote in a node's cluster: none on a shared storage. */
+	static List<NodeId> votersOf(OmniPaxosNode node) {
+		// A wrapper hides the kind of a transport, so that only matters without logs.
+		boolean shared = node.transport() instanceof Source
+				|| node.logs().stream().anyMatch((log) -> of(log).shareStorage());
+		return shared ? List.of() : node.configuration().nodes();
 	}
 
-	default boolean haveVotes() {
-		return true;
+	/** Returns whether a shared storage is the only voter, and the only peer of each. */
+	default boolean shareStorage() {
+		return false;
 	}
 
 	/** Returns the node that does what one has to do for all, if this one knows it. */
 	Optional<NodeId> leader();
 
+	/** Returns whether this node is the leader, and able to act as such. */
+	boolean leads();
+
+	/**
+	 * Returns whether this node is a {@code leader}, {@code follower} or {@code learner}.
+	 */
+	String role();
+
 	/** Returns the other voters, or the other running instances. */
 	List<NodeId> others();
+
+	/** Returns of how many nodes a majority is needed, if so many have answered. */
+	int count(int answers);
+
+	/** Returns why operators can't choose members and leaders, if they can't. */
+	default Optional<String> objectionToVotes() {
+		return Optional.empty();
+	}
+
+	/** Throws {@link IllegalStateException} if they can't send states to each other. */
+	default void checkStateTransfer() {
+	}
 
 	/** Returns the running instances on a shared storage, the oldest first. */
 	default List<InstanceReport> instances() {
@@ -56,9 +81,19 @@ public interface Participants {
 		return Optional.empty();
 	}
 
-	/** Returns the length of the log before any entry of this node, or -1 if unknown. */
-	default long lengthAtStart() {
-		return -1;
+	/**
+	 * Returns the length of the log before any entry of this node, which is -1 until it
+	 * is known. Voters never know it.
+	 */
+	default OptionalLong lengthAtStart() {
+		return OptionalLong.empty();
+	}
+
+	/**
+	 * Asks for the lengths of all logs at one moment, by name, if one query shows them.
+	 */
+	default Optional<CompletableFuture<Map<String, Long>>> nextLengths() {
+		return Optional.empty();
 	}
 
 	/** Others will write soon, so a node that has to poll for that does so sooner. */
@@ -95,8 +130,26 @@ public interface Participants {
 		}
 
 		@Override
+		public boolean leads() {
+			ReplicaStatus status = this.log.status();
+			return status.role() == Role.LEADING && status.connectivity().leader();
+		}
+
+		@Override
+		public String role() {
+			ReplicaStatus status = this.log.status();
+			return status.learner() ? "learner" : status.role().part();
+		}
+
+		@Override
 		public List<NodeId> others() {
 			return this.log.status().peers().stream().map(PeerStatus::pid).toList();
+		}
+
+		/** Nodes without a vote answer as well. */
+		@Override
+		public int count(int answers) {
+			return others().size() + 1;
 		}
 
 	}

@@ -3,7 +3,9 @@ package io.omnipaxos.node.internal.shared;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -23,6 +25,9 @@ import io.omnipaxos.node.internal.server.Participants;
  * have written into the {@link Roster}, up to a few seconds ago. Thread-safe.
  */
 final class Instances implements Participants, Release.Source {
+
+	static final String NO_VOTES = "The logs are in the application's database, so instances have no votes, and"
+			+ " the oldest one leads. Start or stop instances instead";
 
 	private final DefaultReplicatedLog<?> log;
 
@@ -77,8 +82,19 @@ final class Instances implements Participants, Release.Source {
 	}
 
 	@Override
-	public boolean haveVotes() {
-		return false;
+	public boolean shareStorage() {
+		return true;
+	}
+
+	@Override
+	public Optional<String> objectionToVotes() {
+		return Optional.of(NO_VOTES);
+	}
+
+	@Override
+	public void checkStateTransfer() {
+		throw new IllegalStateException("Instances on a database don't send states to each other. Restart this"
+				+ " instance: it then loads the state from the database");
 	}
 
 	/**
@@ -92,6 +108,22 @@ final class Instances implements Participants, Release.Source {
 				: List.of();
 		Stream<Instance> applying = rows.stream().filter((one) -> !one.facts().containsKey(this.stoppedFact));
 		return Stream.concat(applying, rows.stream()).findFirst().map(Instance::id);
+	}
+
+	@Override
+	public boolean leads() {
+		return leader().filter(this::isSelf).isPresent();
+	}
+
+	@Override
+	public String role() {
+		return leads() ? "leader" : "follower";
+	}
+
+	/** An instance that has only just started answers before its row is known. */
+	@Override
+	public int count(int answers) {
+		return Math.max(others().size() + 1, answers);
 	}
 
 	private boolean isSelf(NodeId node) {
@@ -127,8 +159,13 @@ final class Instances implements Participants, Release.Source {
 	}
 
 	@Override
-	public long lengthAtStart() {
-		return this.transport.loop().map((loop) -> loop.firstLength(this.log.name())).orElse(-1L);
+	public OptionalLong lengthAtStart() {
+		return OptionalLong.of(this.transport.loop().map((loop) -> loop.firstLength(this.log.name())).orElse(-1L));
+	}
+
+	@Override
+	public Optional<CompletableFuture<Map<String, Long>>> nextLengths() {
+		return this.transport.loop().map(LogLoop::nextLengths);
 	}
 
 	@Override
@@ -148,7 +185,7 @@ final class Instances implements Participants, Release.Source {
 
 	@Override
 	public List<String> losses() {
-		return this.transport.losses();
+		return this.transport.roster().map(Roster::losses).orElse(List.of());
 	}
 
 	private record View(List<Instance> rows, long validUntil) {

@@ -135,7 +135,7 @@ final class LogLoop extends StorageLoop {
 		return (feed != null) ? feed.firstLength() : -1;
 	}
 
-	/** Returns {@link SharedTransport#nextLengths()}. May be called by any thread. */
+	/** Returns {@link Instances#nextLengths()}. May be called by any thread. */
 	CompletableFuture<Map<String, Long>> nextLengths() {
 		CompletableFuture<Map<String, Long>> lengths = new CompletableFuture<>();
 		this.wantedLengths.add(lengths);

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -98,7 +97,7 @@ public final class SharedTransport implements Transport, Participants.Source {
 	 * {@link SharedStorage#CONFIGURATION}, and its node ID one that no instance ever had.
 	 */
 	public OmniPaxosNode.Builder configure(OmniPaxosNode.Builder builder) {
-		return builder.transport(this).storage(this.locals).fixedVoters(Participants.NO_VOTES);
+		return builder.transport(this).storage(this.locals).fixedVoters(Instances.NO_VOTES);
 	}
 
 	@Override
@@ -238,20 +237,6 @@ public final class SharedTransport implements Transport, Participants.Source {
 
 	Optional<Roster> roster() {
 		return Optional.ofNullable(this.running).map(Running::roster);
-	}
-
-	/**
-	 * Returns the lengths of the logs, by name, once a single query has shown the end of
-	 * each.
-	 * @throws IllegalStateException if the node has not been started
-	 */
-	public CompletableFuture<Map<String, Long>> nextLengths() {
-		return loop().orElseThrow(() -> new IllegalStateException("This node has not been started")).nextLengths();
-	}
-
-	/** Describes the lost histories that any instance has found in the last day. */
-	public List<String> losses() {
-		return roster().map(Roster::losses).orElse(List.of());
 	}
 
 	@Override
