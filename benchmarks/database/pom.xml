@@ -19,6 +19,16 @@
 		</dependency>
 		<dependency>
 			<groupId>io.omnipaxos</groupId>
+			<artifactId>omnipaxos-spring-boot-starter-cache</artifactId>
+			<version>${project.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>io.omnipaxos</groupId>
+			<artifactId>omnipaxos-spring-boot-starter-messaging</artifactId>
+			<version>${project.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>io.omnipaxos</groupId>
 			<artifactId>omnipaxos-spring-boot-starter-session</artifactId>
 			<version>${project.version}</version>
 		</dependency>

@@ -18,10 +18,6 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.benchmarks.cluster.DelayingRelay;
 import io.omnipaxos.test.FreePorts;
-import io.omnipaxos.test.internal.DatabaseServer;
-
-import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Compares three instances in this process with three that use other libraries. The first
@@ -36,15 +32,11 @@ public final class LibrariesBenchmark {
 
 	private static final Executor THREADS = (task) -> new Thread(task).start();
 
-	private final String url;
-
-	private final JdbcTemplate jdbc;
+	private final CountingDatabase database = CountingDatabase.start();
 
 	private final int seconds;
 
-	private LibrariesBenchmark(String url, int seconds) {
-		this.url = url;
-		this.jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+	private LibrariesBenchmark(int seconds) {
 		this.seconds = seconds;
 	}
 
@@ -56,18 +48,16 @@ public final class LibrariesBenchmark {
 		}
 		List<Integer> numbers = Stream.of(arguments).map(Integer::valueOf).toList();
 		for (int distance : (numbers.size() > 1) ? numbers.subList(1, numbers.size()) : List.of(0, 1)) {
-			DatabaseServer server = DatabaseServer.untilExit((directory, port) -> DatabaseServer.postgreSql(directory,
-					port, List.of("--shared_preload_libraries=pg_stat_statements")));
-			new LibrariesBenchmark(server.url(), numbers.isEmpty() ? 10 : numbers.get(0)).compare(distance);
+			new LibrariesBenchmark(numbers.isEmpty() ? 10 : numbers.get(0)).compare(distance);
 		}
 	}
 
 	private void compare(int distance) throws IOException {
-		this.jdbc.execute("create extension pg_stat_statements");
-		OtherInstances.createTables(this.jdbc);
-		int port = URI.create(this.url.substring("jdbc:".length())).getPort();
+		String url = this.database.url();
+		OtherInstances.createTables(this.database.jdbc());
+		int port = URI.create(url.substring("jdbc:".length())).getPort();
 		int relayPort = FreePorts.take();
-		String used = (distance > 0) ? this.url.replace(":" + port, ":" + relayPort) : this.url;
+		String used = (distance > 0) ? url.replace(":" + port, ":" + relayPort) : url;
 		DelayingRelay relay = new DelayingRelay(relayPort, port, Duration.ofMillis(distance));
 		try (relay) {
 			// The second system finds the driver's code compiled.
@@ -106,14 +96,14 @@ public final class LibrariesBenchmark {
 	}
 
 	private Result measure(List<Runnable> calls) {
-		long before = statements();
+		long before = this.database.statements();
 		long start = System.nanoTime();
 		long end = start + TimeUnit.SECONDS.toNanos(this.seconds);
 		List<CompletableFuture<Long>> counts = calls.stream()
 			.map((call) -> CompletableFuture.supplyAsync(() -> repeat(call, end), THREADS))
 			.toList();
 		double count = counts.stream().mapToLong(CompletableFuture::join).sum();
-		return new Result(count * 1e9 / (System.nanoTime() - start), (statements() - before) / count);
+		return new Result(count * 1e9 / (System.nanoTime() - start), (this.database.statements() - before) / count);
 	}
 
 	private static long repeat(Runnable call, long end) {
@@ -124,12 +114,6 @@ public final class LibrariesBenchmark {
 		}
 		while (System.nanoTime() - end < 0);
 		return count;
-	}
-
-	/** Counts what all instances send, also in the background, but no BEGIN or COMMIT. */
-	private long statements() {
-		return Objects.requireNonNull(this.jdbc.queryForObject("select coalesce(sum(calls), 0) from pg_stat_statements"
-				+ " where query !~* '^(begin|commit)|pg_stat_statements|application_name'", Long.class));
 	}
 
 	private record Result(double perSecond, double statements) {

@@ -23,12 +23,16 @@ import org.springframework.session.SessionRepository;
 class OurInstances {
 
 	static Instance start(String url) {
-		return new SpringApplicationBuilder(OurInstances.class)
+		return run(OurInstances.class, url).getBean(Instance.class);
+	}
+
+	static ConfigurableApplicationContext run(Class<?> application, String url) {
+		return new SpringApplicationBuilder(application)
 			.properties("spring.application.name=benchmark", "spring.main.banner-mode=off", "logging.level.root=warn",
 					"server.address=127.0.0.1", "server.port=0", "spring.datasource.url=" + url,
+					"spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=10m",
 					"omnipaxos.cluster.discovery=database", "omnipaxos.storage.jdbc.initialize-schema=always")
-			.run()
-			.getBean(Instance.class);
+			.run();
 	}
 
 	@Bean
