@@ -17,6 +17,7 @@ import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.internal.FewEvents;
+import io.omnipaxos.node.state.internal.Unannounced;
 import io.omnipaxos.session.RecentSessions.Kind;
 import org.jspecify.annotations.Nullable;
 
@@ -201,6 +202,7 @@ final class SessionTable implements FewEvents {
 	 * @param limit maximum size of all sessions. It is part of the command, so that all
 	 * instances use the same one
 	 */
+	@Unannounced
 	record Save(String id, @Nullable String storedId, Changes changes,
 			long limit) implements Command<SessionTable, Outcome> {
 
@@ -245,6 +247,7 @@ final class SessionTable implements FewEvents {
 	}
 
 	/** The times of the last accesses that an instance has collected. */
+	@Unannounced
 	record Touch(Map<String, Long> accessed) implements Command<SessionTable, Boolean> {
 
 		@Override

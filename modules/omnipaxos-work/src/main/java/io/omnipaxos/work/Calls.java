@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,11 @@ final class Calls {
 					: readLocal((reports) -> reports.find(id).filter(condition).isPresent())
 						.thenCompose((met) -> met ? CompletableFuture.completedFuture(result) : command);
 		});
+	}
+
+	/** Says that a caller waits for what another node may write. */
+	void expect(CompletableFuture<?> wait) {
+		Participants.of(this.table.log()).expectWrites(wait);
 	}
 
 	/** Returns a future whose callbacks may wait. */

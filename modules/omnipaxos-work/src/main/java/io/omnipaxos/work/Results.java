@@ -95,6 +95,7 @@ final class Results {
 		// Callers may also lose patience, and ask again.
 		result.whenComplete((value, failure) -> this.looks.computeIfPresent(id,
 				(any, present) -> (present.remove(look) && present.isEmpty()) ? null : present));
+		this.calls.expect(result);
 		look.run();
 	}
 

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.internal.Unannounced;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Work.Message;
@@ -50,6 +51,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 	 *
 	 * @param code checksum of the class that runs the work
 	 */
+	@Unannounced
 	@JsonTypeName("WorkCommand$Store")
 	record Store(String id, long turn, long code, String name, Step step) implements RunCommand<Next> {
 

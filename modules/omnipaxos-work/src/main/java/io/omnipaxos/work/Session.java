@@ -17,6 +17,7 @@ import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
@@ -64,6 +65,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final Results results;
 
+	private final EndedWorkers ended;
+
 	private final long worker;
 
 	private final Subscription events;
@@ -93,12 +96,13 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	 * @param worker number that the cluster has given to this node
 	 */
 	Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Setup setup,
-			Results results) {
+			Results results, EndedWorkers ended) {
 		this.table = table;
 		this.locks = locks;
 		this.lock = lock;
 		this.setup = setup;
 		this.results = results;
+		this.ended = ended;
 		this.worker = worker;
 		this.runs = new RunQueue(setup, this::run, this::failed);
 		this.upkeep = new Upkeep(table, setup, worker, this.runs);
@@ -128,6 +132,9 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			for (Event<WorkEvent> event : events) {
 				if (event.value() instanceof Assigned assigned && assigned.worker() == this.worker) {
 					this.runs.add(assigned, false);
+				}
+				else if (event.value() instanceof Assigned) {
+					watchProcesses();
 				}
 				else if (event.value() instanceof WorkEvent.Published progress) {
 					this.results.changed(progress.id());
@@ -216,9 +223,27 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		});
 	}
 
+	/** The end of another process is only urgent while it has works. */
+	private void watchProcesses() {
+		Participants.of(this.table.log()).watchOthers(() -> this.ended.removeRefusing(this.workers));
+	}
+
+	private boolean othersHaveWorks(WorkTable table) {
+		return table.workers()
+			.entrySet()
+			.stream()
+			.anyMatch((one) -> one.getKey() != this.worker && !one.getValue().works().isEmpty());
+	}
+
 	/** Called every second. Also tries again what was not possible. */
-	void tick(EndedWorkers ended) {
-		ended.removeRefusing(this.workers);
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void tick() {
+		this.ended.removeRefusing(this.workers);
+		this.table.readLocal(this::othersHaveWorks).thenAccept((busy) -> {
+			if (busy) {
+				watchProcesses();
+			}
+		});
 		this.upkeep.run();
 		this.release.retry();
 		if (this.incomplete) {

@@ -258,9 +258,10 @@ public final class WorkRunner {
 			return;
 		}
 		this.ended.removePrevious(joined.join());
-		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results());
+		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results(),
+				this.ended);
 		try {
-			tenure.awaitEnd(() -> session.tick(this.ended));
+			tenure.awaitEnd(session::tick);
 		}
 		finally {
 			session.close(this.table.status().condition().isUsable());

@@ -12,12 +12,14 @@ import io.omnipaxos.work.Steps;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.session.SessionRepository;
 
 /** An application in the mode {@code database}, with default settings. */
+@EnableCaching
 @EnableAutoConfiguration
 @Import(OurInstances.Jobs.class)
 class OurInstances {

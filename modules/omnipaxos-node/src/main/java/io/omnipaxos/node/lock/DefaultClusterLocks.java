@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.inspect.HeldLocks;
 import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.lock.Countdown.Clock;
 import io.omnipaxos.node.lock.LockTable.EndLease;
 import io.omnipaxos.node.lock.LockTable.EndSession;
@@ -136,7 +137,10 @@ final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 
 	private void askUntilFree(String name, LockRequest<ClusterLock> request) {
 		if (!request.isDone()) {
-			ask(name, Duration.ZERO, Duration.ZERO, request, (lock) -> lock, (next) -> awaitFree(name, next, request));
+			ask(name, Duration.ZERO, Duration.ZERO, request, (lock) -> lock, (next) -> {
+				Participants.of(this.table.log()).expectWrites(request.over());
+				awaitFree(name, next, request);
+			});
 		}
 	}
 

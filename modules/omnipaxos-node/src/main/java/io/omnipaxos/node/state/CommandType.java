@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
+import io.omnipaxos.node.state.internal.Unannounced;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import io.omnipaxos.objects.internal.json.Vocabulary;
 import io.omnipaxos.objects.internal.shape.PlainObjects;
@@ -52,7 +53,10 @@ final class CommandType<S> {
 	/** Whether these results can be kept as they are, because none is long. */
 	private final boolean answersAreShort;
 
+	private final boolean announced;
+
 	CommandType(String name, Class<?> type, Type answer) {
+		this.announced = !type.isAnnotationPresent(Unannounced.class);
 		this.commands = new NamedType<>(name, type);
 		this.vocabulary = new Vocabulary(name, type);
 		this.answers = NamedType.checked(JsonCodec.of(answer));
@@ -74,6 +78,10 @@ final class CommandType<S> {
 	/** Returns the codec of the commands. */
 	NamedType<Command<? super S, ?>> commands() {
 		return this.commands;
+	}
+
+	boolean isAnnounced() {
+		return this.announced;
 	}
 
 	String name() {

@@ -108,7 +108,7 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		this.due = new DueCommands(this.machine, log, this.callers, this.clock, this::subscribed);
 		this.effects = new LiveEffects<>(this, types, log, needs, this.submissions);
 		log.sharePauses(this.effects::pause);
-		log.participants().describeState(needs.names(), () -> this.trouble != null);
+		log.participants().describeState(needs.names(), () -> this.trouble != null, new AwaitedEntries(types));
 	}
 
 	void start() {

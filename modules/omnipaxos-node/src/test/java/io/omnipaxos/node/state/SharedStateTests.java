@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,13 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.omnipaxos.core.ServerConfig;
+import io.omnipaxos.core.internal.shared.Anchor;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.node.lock.ClusterLock;
+import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.StateStatus.Condition;
 import io.omnipaxos.test.internal.MemoryDatabase;
 
@@ -122,6 +127,24 @@ class SharedStateTests {
 		return state.status().condition() == Condition.DIVERGED;
 	}
 
+	@Test
+	void theLogOfLocksIsShortenedAfterAThousandEntries() {
+		OmniPaxosNode node = node(ClusterLocks.log());
+		ClusterLocks locks = ClusterLocks.on(node);
+		node.start();
+		ClusterLock kept = locks.lock("kept").join();
+
+		IntStream.range(0, 500).forEach((turn) -> locks.lock("busy").join().release().join());
+
+		SharedStorage storage = this.database.connect();
+		Anchor origin = Anchor.origin(storage.logs().get(ClusterLocks.log().name()).id());
+		await().atMost(PATIENCE).until(() -> !origin.isIn(storage.read(List.of(origin)).get(0)));
+		OmniPaxosNode later = node(ClusterLocks.log());
+		ClusterLocks others = ClusterLocks.on(later);
+		later.start();
+		assertThat(others.tryLock(kept.name(), Duration.ZERO, PATIENCE).join()).isEmpty();
+	}
+
 	private Replicated<Total> start() {
 		return start(ClusterClock.SYSTEM);
 	}
@@ -131,19 +154,24 @@ class SharedStateTests {
 	}
 
 	private Replicated<Total> start(InstantSource clock, StateType<Total> commands) {
-		NodeId id = new NodeId(this.nodes.size() + 2L);
 		StateType<Total> type = commands.publishing(Counted.class).comparedEvery(Duration.ofMillis(50));
+		OmniPaxosNode node = node(type.log());
+		Replicated<Total> state = type.on(node, clock);
+		node.start();
+		state.read((total) -> total.value).join();
+		return state;
+	}
+
+	private OmniPaxosNode node(EntryType<?> log) {
+		NodeId id = new NodeId(this.nodes.size() + 2L);
 		OmniPaxosNode node = new SharedTransport(this.database::connect, new MemoryStorageFactory(id.toString(), 0),
 				"host")
 			.configure(OmniPaxosNode.builder(
 					new OmniPaxosConfig(SharedStorage.CONFIGURATION, ServerConfig.of(id).withElectionTickTimeout(5))))
-			.log(type.log())
+			.log(log)
 			.build();
-		Replicated<Total> state = type.on(node, clock);
 		this.nodes.add(node);
-		node.start();
-		state.read((total) -> total.value).join();
-		return state;
+		return node;
 	}
 
 	public static class Total {

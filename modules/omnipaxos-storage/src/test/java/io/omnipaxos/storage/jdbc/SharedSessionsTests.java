@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -28,6 +29,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.storage.jdbc.SharedStorageTests.Kind;
 
@@ -138,13 +140,15 @@ class SharedSessionsTests {
 			awaitAnnouncement(listener, renewal);
 
 			// On a slow machine, the lease may end first. The instance then comes back.
+			AtomicBoolean told = new AtomicBoolean();
 			Attendance attendance = older.attendance(OTHER, Line.LOGS);
 			patiently().until(() -> {
 				attendance.attend();
 				awaitLeader(node, renewal);
+				Participants.of(node.log(TEXTS)).watchOthers(() -> told.set(true));
 				older.close();
 				patiently().until(node.log(TEXTS)::isLeader);
-				return node.transport().hasEnded(OTHER);
+				return node.transport().hasEnded(OTHER) && told.get();
 			});
 		}
 	}

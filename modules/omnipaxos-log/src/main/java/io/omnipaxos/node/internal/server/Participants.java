@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.Role;
 import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 
@@ -72,8 +75,11 @@ public interface Participants {
 		return List.of();
 	}
 
-	/** Takes what nodes that can't ask this one have to know about its state. */
-	default void describeState(Set<String> effects, BooleanSupplier stopped) {
+	/**
+	 * Takes what nodes that can't ask this one have to know about its state.
+	 * @param awaited whether they may wait for an entry, and so have to be woken
+	 */
+	default void describeState(Set<String> effects, BooleanSupplier stopped, Predicate<Payload> awaited) {
 	}
 
 	/** Returns whether another node has an effect, unless it has to be asked. */
@@ -96,8 +102,21 @@ public interface Participants {
 		return Optional.empty();
 	}
 
-	/** Others will write soon, so a node that has to poll for that does so sooner. */
+	/** Expects writes of others within the next moment. */
 	default void expectWrites() {
+		expectWrites(new CompletableFuture<>().completeOnTimeout(true, 200, TimeUnit.MILLISECONDS));
+	}
+
+	/** Has a node that must poll for the writes of others do so faster during a wait. */
+	default void expectWrites(CompletableFuture<?> wait) {
+	}
+
+	/**
+	 * Has a node that must poll for the end of others do so faster for two seconds.
+	 * @param ended is called if it finds one meanwhile, and must not block; it replaces
+	 * the previous one
+	 */
+	default void watchOthers(Runnable ended) {
 	}
 
 	default EntryLimit entryLimit() {

@@ -19,7 +19,7 @@ record Absences(Map<NodeId, Long> since, long checked) {
 
 	static final Absences NONE = new Absences(Map.of(), 0);
 
-	private static final long GRACE_MILLIS = 1000;
+	static final long GRACE_MILLIS = 500;
 
 	/** Returns the absences after another check. */
 	Absences next(Set<NodeId> absent, long now) {
@@ -33,10 +33,8 @@ record Absences(Map<NodeId, Long> since, long checked) {
 		return missed != null && this.checked - missed >= GRACE_MILLIS && instance.renewed() <= missed;
 	}
 
-	/** Returns the milliseconds until the next check. */
-	long pause() {
-		boolean undecided = this.since.values().stream().anyMatch((missed) -> this.checked - missed < GRACE_MILLIS);
-		return undecided ? GRACE_MILLIS / 4 : GRACE_MILLIS;
+	boolean areUndecided() {
+		return this.since.values().stream().anyMatch((missed) -> this.checked - missed < GRACE_MILLIS);
 	}
 
 }

@@ -28,7 +28,7 @@ final class Announcer {
 		this.allowedAt = now - BURST_NANOS;
 	}
 
-	void appending() {
+	void appended() {
 		this.due = true;
 	}
 

@@ -7,13 +7,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.internal.shared.Instance;
+import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
@@ -43,6 +46,8 @@ final class Instances implements Participants, Release.Source {
 
 	private volatile BooleanSupplier stopped = () -> false;
 
+	private volatile Predicate<Payload> awaited = (entry) -> true;
+
 	private volatile View view = new View(List.of(), System.nanoTime());
 
 	Instances(DefaultReplicatedLog<?> log, SharedTransport transport) {
@@ -57,9 +62,16 @@ final class Instances implements Participants, Release.Source {
 	}
 
 	@Override
-	public void describeState(Set<String> effects, BooleanSupplier stopped) {
+	public void describeState(Set<String> effects, BooleanSupplier stopped, Predicate<Payload> awaited) {
 		this.effects = effects;
 		this.stopped = stopped;
+		this.awaited = awaited;
+	}
+
+	/** Returns whether other instances may wait for one of these entries. */
+	boolean await(List<Entry> entries) {
+		return entries.stream()
+			.anyMatch((entry) -> !(entry instanceof Entry.Command command) || this.awaited.test(command.payload()));
 	}
 
 	/** Adds what the row of this instance says about the log. */
@@ -169,8 +181,13 @@ final class Instances implements Participants, Release.Source {
 	}
 
 	@Override
-	public void expectWrites() {
-		this.transport.loop().ifPresent(LogLoop::expectWrites);
+	public void expectWrites(CompletableFuture<?> wait) {
+		this.transport.loop().ifPresent((loop) -> loop.expectWrites(wait));
+	}
+
+	@Override
+	public void watchOthers(Runnable ended) {
+		this.transport.upkeep().ifPresent((upkeep) -> upkeep.watch(ended));
 	}
 
 	@Override

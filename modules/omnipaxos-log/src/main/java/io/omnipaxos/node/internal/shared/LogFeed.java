@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +63,9 @@ final class LogFeed {
 
 	private final Consumer<Message> replica;
 
+	/** Whether other instances than their writer may wait for one of some entries. */
+	private final Predicate<List<Entry>> awaited;
+
 	private final PendingProposals proposals = new PendingProposals();
 
 	/** The entries before the cursor that the replica has not confirmed. */
@@ -108,9 +112,10 @@ final class LogFeed {
 
 	private volatile long firstLength = -1;
 
-	LogFeed(SharedLog log, Consumer<Message> replica) {
+	LogFeed(SharedLog log, Consumer<Message> replica, Predicate<List<Entry>> awaited) {
 		this.name = log.name();
 		this.replica = replica;
+		this.awaited = awaited;
 		this.cursor = new LogCursor(log);
 		this.loading = log.snapshot();
 		rememberAnchor();
@@ -262,9 +267,9 @@ final class LogFeed {
 
 	/**
 	 * Takes a page that has the anchor, and was read after all requests that were taken.
-	 * @return the number of new batches of other instances
 	 */
-	int take(Page page, long now) {
+	News take(Page page, long now) {
+		boolean own = false;
 		int foreign = 0;
 		boolean missing = false;
 		this.ownAfterGap = false;
@@ -273,7 +278,10 @@ final class LogFeed {
 				this.overlapped = batch.position() > batch.previous() + 1;
 			}
 			if (this.cursor.isNext(batch)) {
-				foreign += (batch.mark() != this.ownMark) ? 1 : 0;
+				if (this.awaited.test(batch.entries())) {
+					own |= batch.mark() == this.ownMark;
+					foreign += (batch.mark() != this.ownMark) ? 1 : 0;
+				}
 				take(batch);
 			}
 			else if (batch.position() > anchor().position()) {
@@ -298,7 +306,7 @@ final class LogFeed {
 			this.replica.accept(new BarrierAnswer(this.barrier.session(), this.barrier.id(), this.cursor.index()));
 			this.barrier = null;
 		}
-		return foreign;
+		return new News(own, foreign);
 	}
 
 	private void take(Batch batch) {
@@ -378,6 +386,15 @@ final class LogFeed {
 		this.anchors.headMap(covered.getKey()).clear();
 		return new SharedSnapshot(LogLoop.drawId(), covered.getValue().anchor(), covered.getValue().nextMark(),
 				snapshot.id().index(), snapshot.size(), installed.sessions(), this.cursor.identity());
+	}
+
+	/**
+	 * The new batches of a page for which instances may wait.
+	 *
+	 * @param own whether this instance has written one
+	 * @param foreign how many others have written
+	 */
+	record News(boolean own, int foreign) {
 	}
 
 	/** An anchor, and the mark of the batch after it, or zero if that was not read. */

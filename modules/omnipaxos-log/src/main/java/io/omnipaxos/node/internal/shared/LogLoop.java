@@ -55,7 +55,7 @@ final class LogLoop extends StorageLoop {
 
 	private final Queue<CompletableFuture<Map<String, Long>>> wantedLengths = new ConcurrentLinkedQueue<>();
 
-	private final PollPace pace = new PollPace(System.nanoTime());
+	private final PollPace pace = new PollPace();
 
 	private final Roster roster;
 
@@ -117,10 +117,12 @@ final class LogLoop extends StorageLoop {
 		wake();
 	}
 
-	/** Has the next polls come sooner. May be called by any thread. */
-	void expectWrites() {
-		this.pace.expect(System.nanoTime());
-		wake();
+	/** Has the polls come sooner during a wait. May be called by any thread. */
+	void expectWrites(CompletableFuture<?> wait) {
+		if (!this.roster.allListen()) {
+			this.pace.expect(wait, System.nanoTime());
+			wake();
+		}
 	}
 
 	/** Returns {@link LogFeed#length()}. May be called by any thread. */
@@ -139,6 +141,7 @@ final class LogLoop extends StorageLoop {
 	CompletableFuture<Map<String, Long>> nextLengths() {
 		CompletableFuture<Map<String, Long>> lengths = new CompletableFuture<>();
 		this.wantedLengths.add(lengths);
+		announced();
 		return lengths;
 	}
 
@@ -165,7 +168,7 @@ final class LogLoop extends StorageLoop {
 		Map<String, LogFeed> opened = new TreeMap<>();
 		for (String name : this.locals.keySet()) {
 			opened.put(name, new LogFeed(Objects.requireNonNull(found.get(name)),
-					(message) -> this.replicas.accept(name, message)));
+					(message) -> this.replicas.accept(name, message), (entries) -> this.roster.awaits(name, entries)));
 		}
 		this.feeds = opened;
 		this.contact.succeeded();
@@ -190,11 +193,7 @@ final class LogLoop extends StorageLoop {
 		takeRequests();
 		// Also before a commit, during which the replicas can work.
 		all.forEach(this::deliver);
-		List<Append> batches = nextAppends(all);
-		if (!batches.isEmpty()) {
-			this.announcer.appending();
-		}
-		appendAndRead(all, batches);
+		appendAndRead(all, nextAppends(all));
 		all.forEach(this::deliver);
 		all.forEach(this::offerSnapshot);
 		long untilAnnouncement = this.roster.anotherListens() ? this.announcer.flush(System.nanoTime())
@@ -264,7 +263,7 @@ final class LogLoop extends StorageLoop {
 		}
 	}
 
-	/** Returns the number of new batches of other instances. */
+	/** Returns the number of new awaited batches of other instances. */
 	private int take(List<LogFeed> readers, List<Page> pages) {
 		int foreign = 0;
 		this.contact.answered();
@@ -272,7 +271,12 @@ final class LogLoop extends StorageLoop {
 		for (int i = 0; i < readers.size(); i++) {
 			LogFeed feed = readers.get(i);
 			if (feed.isIn(pages.get(i))) {
-				foreign += feed.take(pages.get(i), now);
+				LogFeed.News news = feed.take(pages.get(i), now);
+				foreign += news.foreign();
+				// Not earlier, or the others could stop at a gap before the batch.
+				if (news.own()) {
+					this.announcer.appended();
+				}
 			}
 			else {
 				skipToSnapshot(feed);

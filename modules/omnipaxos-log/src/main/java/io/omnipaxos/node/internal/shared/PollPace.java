@@ -2,6 +2,9 @@ package io.omnipaxos.node.internal.shared;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.NavigableSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,8 +18,8 @@ final class PollPace {
 
 	private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
-	/** If all writes are announced, a poll only makes up for a lost announcement. */
-	private static final long ANNOUNCED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+	/** If writes are announced, a poll only makes up for a lost announcement. */
+	private static final long ANNOUNCED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long EXPECTING_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -25,15 +28,17 @@ final class PollPace {
 	/** When the latest batches were found. */
 	private final Deque<Long> found = new ArrayDeque<>();
 
-	private volatile long expectedAt;
+	/** When the waits began that are not over. */
+	private final NavigableSet<Long> waits = new ConcurrentSkipListSet<>();
 
-	PollPace(long now) {
-		this.expectedAt = now - 2 * MAX_NANOS;
-	}
-
-	/** Has the next pauses begin short, and grow by half. May be called by any thread. */
-	void expect(long now) {
-		this.expectedAt = now;
+	/**
+	 * Has polls add at most a tenth to a wait. So one that lasts, as for a role, soon
+	 * costs nothing. May be called by any thread.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void expect(CompletableFuture<?> wait, long now) {
+		this.waits.add(now);
+		wait.whenComplete((result, failure) -> this.waits.remove(now));
 	}
 
 	void found(int batches, long now) {
@@ -50,8 +55,9 @@ final class PollPace {
 	 * @param announced whether all other instances announce their writes to this one
 	 */
 	long pause(long polledAt, boolean announced) {
-		long longest = announced ? ANNOUNCED_NANOS
-				: Math.min(MAX_NANOS, Math.max(EXPECTING_NANOS, (polledAt - this.expectedAt) / 2));
+		Long latest = this.waits.floor(Long.MAX_VALUE);
+		long waiting = (latest != null) ? Math.max(EXPECTING_NANOS, (polledAt - latest) / 10) : MAX_NANOS;
+		long longest = announced ? ANNOUNCED_NANOS : Math.min(MAX_NANOS, waiting);
 		return (this.found.size() < SAMPLES) ? longest
 				: Math.min(longest, Math.max(MIN_NANOS, (polledAt - this.found.getFirst()) / (2 * SAMPLES)));
 	}

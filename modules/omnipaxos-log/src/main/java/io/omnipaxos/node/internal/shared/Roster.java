@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.internal.shared.SharedStorage;
+import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.wire.ForeignText;
@@ -45,7 +46,7 @@ final class Roster {
 
 	private final String name;
 
-	private final List<Instances> logs;
+	private final Map<String, Instances> logs;
 
 	private volatile List<Instance> instances = List.of();
 
@@ -60,7 +61,7 @@ final class Roster {
 	/** The {@link System#nanoTime()} at which the lease of this instance ends. */
 	private long validUntil;
 
-	Roster(NodeId self, String name, List<Instances> logs) {
+	Roster(NodeId self, String name, Map<String, Instances> logs) {
 		this.self = self;
 		this.name = name;
 		this.logs = logs;
@@ -72,7 +73,7 @@ final class Roster {
 
 	/** Makes this instance lead no log, until its next renewal. */
 	void withdraw() {
-		this.logs.forEach((log) -> log.update(List.of(), System.nanoTime()));
+		this.logs.values().forEach((log) -> log.update(List.of(), System.nanoTime()));
 	}
 
 	void renew(SharedStorage storage, boolean listens) {
@@ -95,17 +96,24 @@ final class Roster {
 	}
 
 	/**
-	 * Looks for instances that have ended, and returns the nanoseconds until the next
-	 * look.
+	 * Looks for instances that have ended, and returns whether it found a further one.
 	 */
-	long check(Attendance attendance) {
+	boolean check(Attendance attendance) {
 		Absences before = this.absences;
 		this.absences = before.next(attendance.absent(others().map(Instance::id).toList()), time().orElse(0));
-		others().filter((other) -> this.absences.hasEnded(other) && !before.hasEnded(other))
-			.forEach((other) -> logger.info("Instance {} has no connection to the database any more",
-					ForeignText.of(other.name())));
+		List<Instance> ended = others().filter((other) -> this.absences.hasEnded(other) && !before.hasEnded(other))
+			.toList();
+		ended.forEach((other) -> logger.info("Instance {} has no connection to the database any more",
+				ForeignText.of(other.name())));
 		tellLogs();
-		return TimeUnit.MILLISECONDS.toNanos(this.absences.pause());
+		return !ended.isEmpty();
+	}
+
+	/**
+	 * Returns whether an instance is absent that may only be replacing its connections.
+	 */
+	boolean isInDoubt() {
+		return this.absences.areUndecided();
 	}
 
 	private Stream<Instance> others() {
@@ -114,7 +122,7 @@ final class Roster {
 
 	private void tellLogs() {
 		List<Instance> living = this.instances.stream().filter((one) -> !this.absences.hasEnded(one)).toList();
-		this.logs.forEach((log) -> log.update(living, this.validUntil));
+		this.logs.values().forEach((log) -> log.update(living, this.validUntil));
 	}
 
 	/** Returns whether another instance was running at the last renewal. */
@@ -127,6 +135,12 @@ final class Roster {
 	 */
 	boolean hasEnded(NodeId instance) {
 		return others().anyMatch((other) -> other.id().equals(instance) && this.absences.hasEnded(other));
+	}
+
+	/** Returns whether others may wait for one of a log's entries. For any thread. */
+	boolean awaits(String log, List<Entry> entries) {
+		Instances others = this.logs.get(log);
+		return others != null && others.await(entries);
 	}
 
 	/** Returns whether this instance has to announce its writes. For any thread. */
@@ -162,7 +176,7 @@ final class Roster {
 
 	private Map<String, String> facts(boolean listens) {
 		Map<String, String> facts = new TreeMap<>(Map.of(RELEASE, Integer.toString(Release.CURRENT)));
-		this.logs.forEach((log) -> log.describe(facts));
+		this.logs.values().forEach((log) -> log.describe(facts));
 		if (listens) {
 			facts.put(LISTENS, "");
 		}

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -119,7 +120,7 @@ public final class SharedTransport implements Transport, Participants.Source {
 			publishers.put(log.name(), new SnapshotPublisher(local(log.name()), log));
 		}
 		Roster roster = new Roster(self.pid(), this.name,
-				logs.stream().map((log) -> (Instances) log.participants()).toList());
+				logs.stream().collect(Collectors.toMap(ReplicatedLog::name, (log) -> (Instances) log.participants())));
 		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers,
 				() -> loop().ifPresent(LogLoop::announced), this::fail);
 		LogLoop loop = new LogLoop(this.connections.get(), roster, this.locals.opened(), this::answer, upkeep::offer,
@@ -233,6 +234,10 @@ public final class SharedTransport implements Transport, Participants.Source {
 
 	Optional<LogLoop> loop() {
 		return Optional.ofNullable(this.running).map(Running::loop);
+	}
+
+	Optional<Upkeep> upkeep() {
+		return Optional.ofNullable(this.running).map(Running::upkeep);
 	}
 
 	Optional<Roster> roster() {

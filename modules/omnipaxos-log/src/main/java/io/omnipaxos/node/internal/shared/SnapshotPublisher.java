@@ -4,7 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.internal.shared.SharedSnapshot;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Payload;
@@ -20,8 +23,15 @@ import io.omnipaxos.node.internal.server.Participants;
  */
 final class SnapshotPublisher {
 
+	private static final Logger logger = LoggerFactory.getLogger(SnapshotPublisher.class);
+
 	/** How long old entries are kept for a running instance that has not read them. */
 	private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** The renewals of leases make this log grow even while the application is idle. */
+	private static final String LOCKS = "omnipaxos.locks";
+
+	private static final int ENTRIES_OF_LOCKS = 1000;
 
 	private final LogSource local;
 
@@ -47,6 +57,9 @@ final class SnapshotPublisher {
 	/** When a snapshot was found whose old entries this instance has not deleted. */
 	private @Nullable Long unsweptSince;
 
+	/** Length of the log when this last asked for a snapshot. */
+	private long askedAt;
+
 	SnapshotPublisher(LogSource local, ReplicatedLog<?> log) {
 		this.local = local;
 		this.log = log;
@@ -68,6 +81,26 @@ final class SnapshotPublisher {
 			this.unsweptSince = System.nanoTime();
 		}
 		this.published = snapshot;
+		if (this.log.name().equals(LOCKS) && this.log.isLeader()) {
+			shorten();
+		}
+	}
+
+	/**
+	 * Waits for the last sweep, because the other instances would otherwise always be
+	 * behind the latest snapshot of a busy log.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void shorten() {
+		LogIndexes indexes = this.log.indexes();
+		if (this.unsweptSince == null
+				&& indexes.decided() - Math.max(this.askedAt, indexes.compacted()) >= ENTRIES_OF_LOCKS) {
+			this.askedAt = indexes.decided();
+			this.log.snapshot(true).exceptionally((failure) -> {
+				logger.debug("Log {} keeps its entries until the next snapshot", LOCKS, failure);
+				return null;
+			});
+		}
 	}
 
 	/** Runs at most a few statements, and returns whether there may be more to do. */

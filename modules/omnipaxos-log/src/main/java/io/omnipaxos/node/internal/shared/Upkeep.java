@@ -30,6 +30,8 @@ final class Upkeep extends StorageLoop {
 	/** Limits the renewals that announcements of unknown instances cause. */
 	private static final long MIN_PERIOD_NANOS = PERIOD_NANOS / 20;
 
+	private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(Absences.GRACE_MILLIS);
+
 	private final Attendance attendance;
 
 	private final Announcements announcements;
@@ -44,7 +46,9 @@ final class Upkeep extends StorageLoop {
 
 	private long renewedAt = this.renewAt;
 
-	private long checkAt = this.renewAt;
+	private long checkedAt = this.renewAt - PERIOD_NANOS;
+
+	private volatile @Nullable Watch watch;
 
 	private volatile @Nullable HistoryLostException loss;
 
@@ -70,6 +74,16 @@ final class Upkeep extends StorageLoop {
 		wake();
 	}
 
+	/** Does {@link Instances#watchOthers}. For any thread. */
+	void watch(Runnable ended) {
+		long now = System.nanoTime();
+		boolean begins = !isWatching(now);
+		this.watch = new Watch(now, ended);
+		if (begins) {
+			wake();
+		}
+	}
+
 	private SnapshotPublisher publisher(String log) {
 		return Objects.requireNonNull(this.publishers.get(log));
 	}
@@ -93,7 +107,7 @@ final class Upkeep extends StorageLoop {
 		});
 		this.renewedAt = start;
 		this.renewAt = start + PERIOD_NANOS;
-		this.checkAt = start;
+		this.checkedAt = start - PERIOD_NANOS;
 		this.contact.answered();
 	}
 
@@ -103,9 +117,8 @@ final class Upkeep extends StorageLoop {
 			renew();
 		}
 		this.attendance.attend();
-		if (System.nanoTime() - this.checkAt >= 0) {
-			long pause = this.roster.check(this.attendance);
-			this.checkAt = System.nanoTime() + pause;
+		if (untilCheck(System.nanoTime()) <= 0) {
+			check();
 		}
 		boolean more = false;
 		for (SnapshotPublisher publisher : this.publishers.values()) {
@@ -113,12 +126,30 @@ final class Upkeep extends StorageLoop {
 		}
 		this.contact.succeeded();
 		long now = System.nanoTime();
-		long pause = more ? 0 : Math.min(this.renewAt - now, this.checkAt - now);
+		long pause = more ? 0 : Math.min(this.renewAt - now, untilCheck(now));
 		if (!this.announcements.listen()) {
 			return pause;
 		}
 		receive((int) Math.min(LISTEN_MILLIS, TimeUnit.NANOSECONDS.toMillis(Math.max(0, pause)) + 1));
 		return 0;
+	}
+
+	private long untilCheck(long now) {
+		long pause = this.roster.isInDoubt() ? GRACE_NANOS / 4 : (isWatching(now) ? GRACE_NANOS : PERIOD_NANOS);
+		return this.checkedAt + pause - now;
+	}
+
+	private boolean isWatching(long now) {
+		Watch latest = this.watch;
+		return latest != null && now - latest.since() < PERIOD_NANOS;
+	}
+
+	private void check() {
+		Watch latest = this.watch;
+		if (this.roster.check(this.attendance) && latest != null && isWatching(System.nanoTime())) {
+			latest.ended().run();
+		}
+		this.checkedAt = System.nanoTime();
 	}
 
 	private void receive(int millis) {
@@ -139,6 +170,9 @@ final class Upkeep extends StorageLoop {
 		else {
 			this.roster.leave(this.storage);
 		}
+	}
+
+	private record Watch(long since, Runnable ended) {
 	}
 
 }

@@ -17,14 +17,14 @@ class AbsencesTests {
 	private final Absences missed = Absences.NONE.next(Set.of(OTHER), 5000);
 
 	@Test
-	void anInstanceHasEndedAfterASecondWithoutAConnection() {
-		assertThat(this.missed.next(Set.of(OTHER), 5999).hasEnded(renewedAt(4000))).isFalse();
-		assertThat(this.missed.next(Set.of(OTHER), 6000).hasEnded(renewedAt(4000))).isTrue();
+	void anInstanceHasEndedAfterHalfASecondWithoutAConnection() {
+		assertThat(this.missed.next(Set.of(OTHER), 5499).hasEnded(renewedAt(4000))).isFalse();
+		assertThat(this.missed.next(Set.of(OTHER), 5500).hasEnded(renewedAt(4000))).isTrue();
 	}
 
 	@Test
-	void aConnectionInBetweenBeginsThatSecondAgain() {
-		assertThat(this.missed.next(Set.of(), 5500).next(Set.of(OTHER), 6000).hasEnded(renewedAt(4000))).isFalse();
+	void aConnectionInBetweenBeginsThatTimeAgain() {
+		assertThat(this.missed.next(Set.of(), 5250).next(Set.of(OTHER), 5500).hasEnded(renewedAt(4000))).isFalse();
 	}
 
 	@Test

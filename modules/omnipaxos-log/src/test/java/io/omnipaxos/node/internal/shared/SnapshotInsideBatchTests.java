@@ -47,7 +47,7 @@ class SnapshotInsideBatchTests {
 		this.beforeBatch = this.database.commits();
 		this.storage.append(List.of(new Append(ORIGIN, 11, List.of(entry(2, 1), entry(2, 2)))));
 		LogFeed feed = new LogFeed(LOG, (message) -> {
-		});
+		}, (any) -> true);
 		feed.take(this.storage.read(List.of(ORIGIN)).get(0), 0);
 		this.snapshot = feed.describe(new LocalLog.Installed(new StoredSnapshot(new SnapshotId(0, 1), 0),
 				SessionTable.EMPTY.with(entry(2, 1).id())));
@@ -110,7 +110,7 @@ class SnapshotInsideBatchTests {
 
 	private LogFeed readAfter(long mark, Entry... entries) {
 		LogFeed feed = new LogFeed(LOG, (message) -> {
-		});
+		}, (any) -> true);
 		append(feed, mark, entries);
 		return feed;
 	}
@@ -138,8 +138,8 @@ class SnapshotInsideBatchTests {
 	/** Returns a loop that has delivered the snapshot, and has not read any batch. */
 	private LogLoop load() {
 		LocalLog local = new LocalLog(new MemoryStorageFactory("node-4", 0).open(LOG.name()));
-		LogLoop loop = new LogLoop(this.storage, new Roster(new NodeId(2), "host", List.of()),
-				Map.of(LOG.name(), local), (log, message) -> {
+		LogLoop loop = new LogLoop(this.storage, new Roster(new NodeId(2), "host", Map.of()), Map.of(LOG.name(), local),
+				(log, message) -> {
 				}, (log, installed) -> {
 				}, (failure) -> {
 				});

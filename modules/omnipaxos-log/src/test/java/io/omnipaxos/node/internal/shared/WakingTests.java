@@ -2,20 +2,29 @@ package io.omnipaxos.node.internal.shared;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.omnipaxos.core.internal.shared.Anchor;
 import io.omnipaxos.core.internal.shared.Announcements;
+import io.omnipaxos.core.internal.shared.Batch;
+import io.omnipaxos.core.internal.shared.EntryLimit;
+import io.omnipaxos.core.internal.shared.Page;
+import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.internal.shared.SharedStorage.Append;
+import io.omnipaxos.core.message.ProposalMessage.Propose;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.internal.shared.LogFeed.News;
 import io.omnipaxos.test.internal.MemoryDatabase;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +38,7 @@ class WakingTests {
 	void anAnnouncementHasTheLogsReadInTheNextRound() {
 		SharedStorage storage = new MemoryDatabase().connect();
 		LocalLog local = new LocalLog(new MemoryStorageFactory("node-2", 0).open("orders"));
-		LogLoop loop = new LogLoop(storage, new Roster(new NodeId(2), "host", List.of()), Map.of("orders", local),
+		LogLoop loop = new LogLoop(storage, new Roster(new NodeId(2), "host", Map.of()), Map.of("orders", local),
 				(log, message) -> {
 				}, (log, installed) -> {
 				}, (failure) -> {
@@ -55,7 +64,7 @@ class WakingTests {
 		}, 0);
 		long later = 60_000 * MILLI;
 		for (int i = 0; i < 1000; i++) {
-			announcer.appending();
+			announcer.appended();
 			announcer.flush(later);
 		}
 		assertThat(sent).hasValue(101);
@@ -67,21 +76,40 @@ class WakingTests {
 	}
 
 	@Test
-	void anInstanceThatExpectsWritesPollsSoonerForAWhileUnlessTheyAreAnnounced() {
-		PollPace pace = new PollPace(0);
+	void anInstancePollsSoonerWhileItsLatestWaitIsShortUnlessWritesAreAnnounced() {
+		PollPace pace = new PollPace();
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		pace.expect(new CompletableFuture<>(), -2000 * MILLI);
 		assertThat(pace.pause(0, false)).isEqualTo(150 * MILLI);
 
-		pace.expect(MILLI);
+		pace.expect(result, MILLI);
 
 		assertThat(pace.pause(0, false)).isEqualTo(2 * MILLI);
-		assertThat(pace.pause(41 * MILLI, false)).isEqualTo(20 * MILLI);
-		assertThat(pace.pause(1000 * MILLI, false)).isEqualTo(150 * MILLI);
-		assertThat(pace.pause(0, true)).isEqualTo(500 * MILLI);
+		assertThat(pace.pause(101 * MILLI, false)).isEqualTo(10 * MILLI);
+		assertThat(pace.pause(0, true)).isEqualTo(1000 * MILLI);
+		result.complete(null);
+		assertThat(pace.pause(101 * MILLI, false)).isEqualTo(150 * MILLI);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anOwnBatchIsNewsOnceNoGapIsBeforeItIfOthersMayWaitForIt(boolean awaited) {
+		LogFeed feed = new LogFeed(new SharedLog("orders", 5, null, null), (message) -> {
+		}, (entries) -> awaited && !entries.isEmpty());
+		Batch origin = new Batch(0, 0, 1, List.of());
+		feed.take(new Page(List.of(origin), false), 0);
+		feed.take(new Propose(List.of(new Entry.Command(new ProposalId(new NodeId(2), 1, 1), Payload.EMPTY))));
+		Append sent = feed.nextAppend(EntryLimit.NONE, 0);
+		Batch own = new Batch(2, 0, sent.mark(), sent.entries());
+
+		assertThat(feed.take(new Page(List.of(origin, own), false), 0)).isEqualTo(new News(false, 0));
+		assertThat(feed.take(new Page(List.of(origin, new Batch(1, 0, 7, List.of()), own), false), 0))
+			.isEqualTo(new News(awaited, 0));
 	}
 
 	@Test
 	void writesWhoseAnnouncementsAreLostMakePollsFaster() {
-		PollPace pace = new PollPace(0);
+		PollPace pace = new PollPace();
 		pace.found(8, 0);
 
 		assertThat(pace.pause(0, true)).isEqualTo(10 * MILLI);
