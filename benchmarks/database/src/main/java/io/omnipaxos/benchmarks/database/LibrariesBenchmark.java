@@ -1,6 +1,8 @@
 package io.omnipaxos.benchmarks.database;
 
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,12 +23,14 @@ import io.omnipaxos.test.FreePorts;
 
 /**
  * Compares three instances in this process with three that use other libraries. The first
- * argument is the seconds of a measurement; each follows a warm-up of the same length.
- * The others are distances of the database, in milliseconds each way.
+ * argument is the seconds of a measurement, which follows a warm-up. The others are
+ * distances of the database, in milliseconds each way.
  */
 public final class LibrariesBenchmark {
 
 	private static final int INSTANCES = 3;
+
+	private static final int WARM_UP_SECONDS = 3;
 
 	private static final List<Integer> CALLERS = List.of(64, 1);
 
@@ -84,8 +88,8 @@ public final class LibrariesBenchmark {
 					List<Runnable> calls = IntStream.range(0, callers)
 						.mapToObj((caller) -> operation.callAt(instances.get(caller % INSTANCES)))
 						.toList();
-					measure(calls);
-					results.put(operation + " | " + callers, measure(calls));
+					warmUp(calls);
+					results.put(operation + " | " + callers, measure(calls, this.seconds));
 				}
 			}
 			return results;
@@ -95,10 +99,22 @@ public final class LibrariesBenchmark {
 		}
 	}
 
-	private Result measure(List<Runnable> calls) {
+	/** Calls until the compilers take less than a tenth of a core, or for a minute. */
+	private void warmUp(List<Runnable> calls) {
+		CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+		for (int passed = 0; passed < 60; passed += WARM_UP_SECONDS) {
+			long before = compilers.getTotalCompilationTime();
+			measure(calls, WARM_UP_SECONDS);
+			if (compilers.getTotalCompilationTime() - before < TimeUnit.SECONDS.toMillis(WARM_UP_SECONDS) / 10) {
+				return;
+			}
+		}
+	}
+
+	private Result measure(List<Runnable> calls, int seconds) {
 		long before = this.database.statements();
 		long start = System.nanoTime();
-		long end = start + TimeUnit.SECONDS.toNanos(this.seconds);
+		long end = start + TimeUnit.SECONDS.toNanos(seconds);
 		List<CompletableFuture<Long>> counts = calls.stream()
 			.map((call) -> CompletableFuture.supplyAsync(() -> repeat(call, end), THREADS))
 			.toList();
