@@ -144,20 +144,22 @@ final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 		}
 	}
 
-	/** Checks the lock on this node after each change of any lock. */
+	/**
+	 * Checks the lock on this node after each batch of changes of any lock. Roles and
+	 * workers always wait, so a check that finds nothing stays on the state's thread.
+	 */
 	private void awaitFree(String name, long index, LockRequest<ClusterLock> request) {
-		CompletableFuture<Boolean> free = this.table.readAfter(index, (locks) -> locks.isFree(name));
-		free.whenCompleteAsync((isFree, failure) -> {
+		this.table.readAfter(index, (locks) -> locks.isFree(name)).whenComplete((free, failure) -> {
 			if (failure != null) {
-				request.completeExceptionally(failure);
+				this.threads.execute(() -> request.completeExceptionally(failure));
 			}
-			else if (isFree) {
-				askUntilFree(name, request);
+			else if (free) {
+				this.threads.execute(() -> askUntilFree(name, request));
 			}
 			else if (!request.isDone()) {
-				awaitFree(name, index + 1, request);
+				awaitFree(name, Math.max(index + 1, this.table.log().indexes().decided() - 1), request);
 			}
-		}, this.threads);
+		});
 	}
 
 	/**
