@@ -182,8 +182,7 @@ sealed interface StateEntry {
 		 * does not reveal the seeds. Zero if they have no stamp.
 		 */
 		long stamp(long index) {
-			return this.stamped ? RequestPrint.of("%s %s %s %s".formatted(this.session, this.pid, this.call, index))
-					: 0;
+			return this.stamped ? RequestPrint.of(this.session + " " + this.pid + " " + this.call + " " + index) : 0;
 		}
 
 	}

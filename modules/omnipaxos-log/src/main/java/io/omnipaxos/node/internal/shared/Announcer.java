@@ -5,41 +5,68 @@ import java.util.concurrent.TimeUnit;
 import io.omnipaxos.core.internal.shared.Announcements;
 
 /**
- * Announces the appends of this instance. In the long run, it sends one announcement in
- * ten milliseconds, which covers all appends before it. A short burst is not delayed, as
- * each of its appends may wait for an answer. Times are those of
- * {@link System#nanoTime()}.
+ * Announces the appends of this instance. While the cluster is busy, polls find them as
+ * soon and cost less, so only a few announcements remain for instances that disagree
+ * about that. Times are those of {@link System#nanoTime()}.
  */
 final class Announcer {
 
-	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+	/** A cluster is busy if its batches follow each other faster than this. */
+	private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private static final long BURST_NANOS = 100 * INTERVAL_NANOS;
+	/** A burst does not count, as each of its batches may wait for an answer. */
+	private static final long BURST_NANOS = 100 * BATCH_NANOS;
+
+	/** The time between two announcements in a busy cluster. */
+	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final Announcements announcements;
 
 	/** The first announcement tells the others that this instance has started. */
 	private boolean due = true;
 
-	private long allowedAt;
+	private long announcedAt;
+
+	private long busyUntil;
+
+	private volatile long hurryUntil;
 
 	Announcer(Announcements announcements, long now) {
 		this.announcements = announcements;
-		this.allowedAt = now - BURST_NANOS;
+		this.announcedAt = now;
+		this.busyUntil = now - BURST_NANOS;
+		this.hurryUntil = now;
 	}
 
-	void appended() {
-		this.due = true;
+	/**
+	 * Takes what a read has found. An own batch is not announced earlier, or the others
+	 * could stop at a gap before it.
+	 */
+	void found(LogFeed.News news, long now) {
+		this.due |= news.own();
+		int batches = news.foreign() + (news.own() ? 1 : 0);
+		long ahead = Math.max(this.busyUntil - now, -BURST_NANOS) + batches * BATCH_NANOS;
+		this.busyUntil = now + Math.min(ahead, INTERVAL_NANOS);
+	}
+
+	boolean isBusy(long now) {
+		return now - this.busyUntil < 0;
+	}
+
+	/** Delays nothing for a moment, as a caller waits for an answer. For any thread. */
+	void hurry(long now) {
+		this.hurryUntil = now + INTERVAL_NANOS;
 	}
 
 	/** Announces what is due, and returns the nanoseconds until it has more to do. */
 	long flush(long now) {
-		if (this.due && now - this.allowedAt >= 0) {
+		long rest = (isBusy(now) && now - this.hurryUntil >= 0) ? this.announcedAt + INTERVAL_NANOS - now : 0;
+		if (this.due && rest <= 0) {
 			this.due = false;
-			this.allowedAt = now - Math.min(now - this.allowedAt, BURST_NANOS) + INTERVAL_NANOS;
+			this.announcedAt = now;
 			this.announcements.announce();
 		}
-		return this.due ? this.allowedAt - now : Long.MAX_VALUE;
+		return this.due ? rest : Long.MAX_VALUE;
 	}
 
 }

@@ -117,12 +117,12 @@ final class LogLoop extends StorageLoop {
 		wake();
 	}
 
-	/** Has the polls come sooner during a wait. May be called by any thread. */
+	/** Has announcements and polls come sooner during a wait. For any thread. */
 	void expectWrites(CompletableFuture<?> wait) {
-		if (!this.roster.allListen()) {
-			this.pace.expect(wait, System.nanoTime());
-			wake();
-		}
+		long now = System.nanoTime();
+		this.announcer.hurry(now);
+		this.pace.expect(wait, now);
+		wake();
 	}
 
 	/** Returns {@link LogFeed#length()}. May be called by any thread. */
@@ -211,7 +211,11 @@ final class LogLoop extends StorageLoop {
 	}
 
 	private long untilPoll(long now) {
-		return this.polledAt + this.pace.pause(this.polledAt, this.roster.allListen() && !this.skipped) - now;
+		return this.polledAt + this.pace.pause(this.polledAt, isToldOfWrites(now) && !this.skipped) - now;
+	}
+
+	private boolean isToldOfWrites(long now) {
+		return this.roster.allListen() && !this.announcer.isBusy(now);
 	}
 
 	private void takeRequests() {
@@ -249,7 +253,7 @@ final class LogLoop extends StorageLoop {
 					atOnce ? this.storage.appendAndRead(batches, anchors) : this.storage.read(anchors));
 			// An own append or read often finds a batch just before its announcement
 			// arrives.
-			if (!told && (polls || !this.roster.allListen())) {
+			if ((polls && !told) || !isToldOfWrites(now)) {
 				this.pace.found(foreign, System.nanoTime());
 			}
 			if (polls) {
@@ -273,10 +277,7 @@ final class LogLoop extends StorageLoop {
 			if (feed.isIn(pages.get(i))) {
 				LogFeed.News news = feed.take(pages.get(i), now);
 				foreign += news.foreign();
-				// Not earlier, or the others could stop at a gap before the batch.
-				if (news.own()) {
-					this.announcer.appended();
-				}
+				this.announcer.found(news, now);
 			}
 			else {
 				skipToSnapshot(feed);

@@ -57,8 +57,7 @@ final class SnapshotPublisher {
 	/** When a snapshot was found whose old entries this instance has not deleted. */
 	private @Nullable Long unsweptSince;
 
-	/** Length of the log when this last asked for a snapshot. */
-	private long askedAt;
+	private long shortenAt = System.nanoTime();
 
 	SnapshotPublisher(LogSource local, ReplicatedLog<?> log) {
 		this.local = local;
@@ -86,16 +85,13 @@ final class SnapshotPublisher {
 		}
 	}
 
-	/**
-	 * Waits for the last sweep, because the other instances would otherwise always be
-	 * behind the latest snapshot of a busy log.
-	 */
+	/** The pause spares a busy log, and lets the last sweep end. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void shorten() {
 		LogIndexes indexes = this.log.indexes();
-		if (this.unsweptSince == null
-				&& indexes.decided() - Math.max(this.askedAt, indexes.compacted()) >= ENTRIES_OF_LOCKS) {
-			this.askedAt = indexes.decided();
+		long now = System.nanoTime();
+		if (now - this.shortenAt >= 0 && indexes.decided() - indexes.compacted() >= ENTRIES_OF_LOCKS) {
+			this.shortenAt = now + 5 * KEEP_NANOS;
 			this.log.snapshot(true).exceptionally((failure) -> {
 				logger.debug("Log {} keeps its entries until the next snapshot", LOCKS, failure);
 				return null;

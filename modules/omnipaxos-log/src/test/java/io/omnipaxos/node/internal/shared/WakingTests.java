@@ -34,6 +34,15 @@ class WakingTests {
 
 	private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
+	private final AtomicInteger sent = new AtomicInteger();
+
+	private final Announcer announcer = new Announcer(new Announcements() {
+		@Override
+		public void announce() {
+			WakingTests.this.sent.incrementAndGet();
+		}
+	}, 0);
+
 	@Test
 	void anAnnouncementHasTheLogsReadInTheNextRound() {
 		SharedStorage storage = new MemoryDatabase().connect();
@@ -55,24 +64,30 @@ class WakingTests {
 
 	@Test
 	void aBurstIsAnnouncedAtOnceAndTheLastAppendOfAFloodLater() {
-		AtomicInteger sent = new AtomicInteger();
-		Announcer announcer = new Announcer(new Announcements() {
-			@Override
-			public void announce() {
-				sent.incrementAndGet();
-			}
-		}, 0);
 		long later = 60_000 * MILLI;
 		for (int i = 0; i < 1000; i++) {
-			announcer.appended();
-			announcer.flush(later);
+			this.announcer.found(new News(true, 0), later);
+			this.announcer.flush(later);
 		}
-		assertThat(sent).hasValue(101);
 
-		assertThat(announcer.flush(later + MILLI)).isEqualTo(9 * MILLI);
-		assertThat(announcer.flush(later + 10 * MILLI)).isEqualTo(Long.MAX_VALUE);
-		announcer.flush(2 * later);
-		assertThat(sent).hasValue(102);
+		assertThat(this.sent).hasValue(100);
+		assertThat(this.announcer.flush(later + MILLI)).isEqualTo(49 * MILLI);
+		assertThat(this.announcer.flush(later + 50 * MILLI)).isEqualTo(Long.MAX_VALUE);
+		assertThat(this.announcer.isBusy(later + 50 * MILLI)).isFalse();
+		this.announcer.flush(2 * later);
+		assertThat(this.sent).hasValue(101);
+	}
+
+	@Test
+	void aFloodOfOthersDelaysAnAnnouncementUnlessACallerWaitsForAnAnswer() {
+		this.announcer.found(new News(true, 200), MILLI);
+		this.announcer.flush(MILLI);
+		assertThat(this.sent).hasValue(0);
+
+		this.announcer.hurry(MILLI);
+		this.announcer.flush(MILLI);
+
+		assertThat(this.sent).hasValue(1);
 	}
 
 	@Test
