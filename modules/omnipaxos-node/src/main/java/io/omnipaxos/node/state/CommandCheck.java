@@ -59,7 +59,7 @@ public final class CommandCheck {
 		List<byte[]> entries = new ArrayList<>();
 		long time = 1_000_000_000_000L;
 		for (Command<? super S, ?> command : commands) {
-			Origin origin = new Origin(1, 42, entries.size());
+			Origin origin = new Origin(1, 42, entries.size(), true);
 			if (command instanceof TimePasses passed) {
 				time += passed.time().toMillis();
 				entries.add(StateEntryCodec.encode(new TimeReset(origin, time)));

@@ -26,7 +26,7 @@ public final class PoolSize {
 
 	/** Returns the size of a pool, or a usual one if it has none or does not tell. */
 	public static int of(DataSource dataSource) {
-		BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(unwrap(dataSource));
+		BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(poolOf(unwrap(dataSource)));
 		// As HikariCP, Tomcat, DBCP, and c3p0 and UCP call it.
 		return Stream.of("maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
 			.filter(pool::isReadableProperty)
@@ -38,14 +38,17 @@ public final class PoolSize {
 
 	/** Returns whether a data source chooses among several others. */
 	public static boolean isRouting(DataSource dataSource) {
-		return dataSource instanceof AbstractRoutingDataSource || (dataSource instanceof DelegatingDataSource wrapper
-				&& wrapper.getTargetDataSource() != null && isRouting(wrapper.getTargetDataSource()));
+		return unwrap(dataSource) instanceof AbstractRoutingDataSource;
 	}
 
 	private static DataSource unwrap(DataSource dataSource) {
 		if (dataSource instanceof DelegatingDataSource wrapper && wrapper.getTargetDataSource() != null) {
 			return unwrap(wrapper.getTargetDataSource());
 		}
+		return dataSource;
+	}
+
+	private static DataSource poolOf(DataSource dataSource) {
 		try {
 			DataSource pool = OwnConnections.HAS_HIKARI ? HikariConnections.poolOf(dataSource) : null;
 			return (pool != null) ? pool : dataSource;
