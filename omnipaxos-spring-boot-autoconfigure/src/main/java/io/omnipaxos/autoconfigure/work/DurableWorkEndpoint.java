@@ -25,12 +25,9 @@ import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
-import io.omnipaxos.work.internal.Inspection.Cause;
 import io.omnipaxos.work.internal.Inspection.Expectation;
-import io.omnipaxos.work.internal.Inspection.Listing;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.WorkDetails;
-import io.omnipaxos.work.internal.WorkRow;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,21 +52,18 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
-		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class,
-		DurableWorkEndpoint.Schedules.class })
+		DurableWorkEndpoint.One.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
 
-	private static final int SHOWN = 100;
+	static final int SHOWN = 100;
 
-	private static final int MAX_PAGE = 1000;
-
-	private static final int MAX_OFFSET = 10_000_000;
+	static final int MAX_PAGE = 1000;
 
 	private static final Set<String> OF_ONE = Set.of("retry", "cancel", "answer", "send");
 
-	private static final String OPERATIONS = "The operation must be 'retry', 'cancel', 'answer', 'send', 'retry-all' or 'cancel-all'";
+	static final String OPERATIONS = "The operation must be 'retry', 'cancel', 'answer', 'send', 'retry-all' or 'cancel-all'";
 
 	/** Keeps the digits of decimal numbers. */
 	static final JsonMapper JSON = JsonMapper.builder()
@@ -114,6 +108,7 @@ public class DurableWorkEndpoint {
 	 * @param after last id of the previous page
 	 * @param limit size of the page, 100 by default
 	 */
+	@ReadOperation
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
 			@Nullable String after, @Nullable Integer limit) {
@@ -134,47 +129,11 @@ public class DurableWorkEndpoint {
 		});
 	}
 
-	/**
-	 * Returns the same for the parameters of a request, or another view.
-	 * @param view {@code causes} for the failures by their causes, {@code schedules}, or
-	 * {@code latest} for the workflows in the order of their starts, the latest first
-	 * @param cause key of one of those causes, which implies the view {@code latest}
-	 * @param offset how many workflows of that view to skip
-	 */
-	@ReadOperation
-	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
-			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
-			@Nullable String after, @Nullable String limit, @Nullable String view, @Nullable String cause,
-			@Nullable String offset) {
-		try {
-			Integer size = (id == null) ? WorkParameters.number("limit", limit, 1, MAX_PAGE) : null;
-			if (id != null || (view == null && cause == null)) {
-				return find(id, WorkParameters.state(state), method, prefix, step, after, size);
-			}
-			Selection selection = WorkParameters.selection(state, method, prefix, step, cause);
-			int skipped = Objects.requireNonNullElse(WorkParameters.number("offset", offset, 0, MAX_OFFSET), 0);
-			int most = Objects.requireNonNullElse(size, SHOWN);
-			return switch (Objects.requireNonNullElse(view, "latest")) {
-				case "causes" -> !selection.equals(Selection.ALL) ? invalid("The view 'causes' takes no filter")
-						: read((work) -> new Causes(await(work.count()), await(inspection(work).causes(most)),
-								await(inspection(work).ends())));
-				case "latest" -> (after != null) ? invalid("The view 'latest' takes an 'offset', and no 'after'")
-						: read((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
-				case "schedules" -> read((work) -> new Schedules(await(inspection(work).schedules())));
-				default -> invalid("The 'view' must be 'causes', 'schedules' or 'latest'");
-			};
-		}
-		catch (WorkParameters.Invalid ex) {
-			return invalid(String.valueOf(ex.getMessage()));
-		}
-	}
-
-	private static Inspection inspection(DurableWork work) {
+	static Inspection inspection(DurableWork work) {
 		return ((Inspection.Source) work).inspection();
 	}
 
-	private @Nullable WebEndpointResponse<? extends OperationResponseBody> read(
-			Function<DurableWork, OperationResponseBody> query) {
+	@Nullable WebEndpointResponse<? extends OperationResponseBody> read(Function<DurableWork, OperationResponseBody> query) {
 		DurableWork work = this.methods.work();
 		if (work == null) {
 			return null;
@@ -234,12 +193,12 @@ public class DurableWorkEndpoint {
 	 * @param json the answer or message as the text of its JSON, instead of the value
 	 * @param messageId lets a message be sent again without being stored twice
 	 */
+	@WriteOperation
 	public @Nullable WebEndpointResponse<OperationAnswer> change(String operation, @Nullable String id,
 			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step) {
 		if (id == null) {
-			return changeAll(operation,
-					WorkParameters.selection((state != null) ? state.name() : null, method, prefix, step, null));
+			return changeAll(operation, WorkParameters.selection(state, method, prefix, step, null));
 		}
 		if (operation.equals("retry-all") || operation.equals("cancel-all")) {
 			return invalid("'%s' has no 'id'. Select workflows with 'prefix'".formatted(operation));
@@ -249,32 +208,9 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Does the same for the parameters of a request.
-	 * @param cause selects the workflows that fail with the cause of this key
-	 */
-	@WriteOperation
-	public @Nullable WebEndpointResponse<OperationAnswer> change(@Nullable String operation, @Nullable String id,
-			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
-			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
-			@Nullable String cause) {
-		if (operation == null) {
-			return invalid(OPERATIONS);
-		}
-		try {
-			return (id == null && cause != null)
-					? changeAll(operation, WorkParameters.selection(state, method, prefix, step, cause))
-					: change(operation, id, name, value, json, messageId, WorkParameters.state(state), method, prefix,
-							step);
-		}
-		catch (WorkParameters.Invalid ex) {
-			return invalid(String.valueOf(ex.getMessage()));
-		}
-	}
-
-	/**
 	 * Actuator drops a misspelt field, so no workflows are cancelled without a filter.
 	 */
-	private @Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
+	@Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
 		return switch (operation) {
 			case "retry-all" -> write(operation,
 					(work) -> done("Workflows that continue: " + await(inspection(work).retry(selection))));
@@ -351,7 +287,7 @@ public class DurableWorkEndpoint {
 		return done(done);
 	}
 
-	private static WebEndpointResponse<OperationAnswer> invalid(String reason) {
+	static WebEndpointResponse<OperationAnswer> invalid(String reason) {
 		return new WebEndpointResponse<>(new OperationAnswer(null, reason), WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
@@ -374,7 +310,7 @@ public class DurableWorkEndpoint {
 						: new WebEndpointResponse<>(new OperationAnswer(null, reason), SERVICE_UNAVAILABLE);
 	}
 
-	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
+	static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
 		return future.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
 	}
 
@@ -400,24 +336,6 @@ public class DurableWorkEndpoint {
 	/** A workflow with its steps. */
 	record One(Map<State, Integer> count, Map<State, List<WorkStatus>> works, List<StepStatus> steps,
 			@Nullable WorkDetails details) implements OperationResponseBody {
-	}
-
-	/** The present failures, by their causes, and how the other workflows have ended. */
-	record Causes(Map<State, Integer> count, List<Cause> causes,
-			Map<String, Inspection.Ends> ended) implements OperationResponseBody {
-	}
-
-	/** A page of the selected workflows, and the number of all. */
-	record Latest(int total, List<WorkRow> works) implements OperationResponseBody {
-
-		Latest(Listing listing) {
-			this(listing.total(), listing.rows());
-		}
-
-	}
-
-	/** The methods with a schedule. */
-	record Schedules(List<Inspection.ScheduleRow> schedules) implements OperationResponseBody {
 	}
 
 }

@@ -6,6 +6,7 @@ import io.omnipaxos.spring.work.DurableMethods;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -36,6 +37,14 @@ public final class OmniPaxosWorkActuatorAutoConfiguration {
 		DurableWorkEndpoint omniPaxosWorkEndpoint(DurableMethods methods,
 				ObjectProvider<OmniPaxosConsoleProperties> console) {
 			return new DurableWorkEndpoint(methods, console.stream().anyMatch(OmniPaxosConsoleProperties::showEntries));
+		}
+
+		@Bean
+		@ConditionalOnBean(DurableWorkEndpoint.class)
+		@ConditionalOnMissingBean
+		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+		DurableWorkEndpointWebExtension omniPaxosWorkEndpointWebExtension(DurableWorkEndpoint endpoint) {
+			return new DurableWorkEndpointWebExtension(endpoint);
 		}
 
 		@Configuration(proxyBeanMethods = false)

@@ -20,10 +20,9 @@ final class WorkParameters {
 	private WorkParameters() {
 	}
 
-	static Selection selection(@Nullable String state, @Nullable String method, @Nullable String prefix,
+	static Selection selection(@Nullable State state, @Nullable String method, @Nullable String prefix,
 			@Nullable String step, @Nullable String cause) {
-		State known = state(state);
-		return new Selection((known != null) ? known.name() : null, method,
+		return new Selection((state != null) ? state.name() : null, method,
 				StringUtils.hasLength(prefix) ? prefix : null, step, cause);
 	}
 

@@ -16,6 +16,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import javax.management.JMException;
+import javax.management.MBeanParameterInfo;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
 
 import com.jayway.jsonpath.JsonPath;
 import io.micrometer.core.instrument.Gauge;
@@ -60,15 +67,20 @@ class DurableWorkEndpointTests {
 	}
 
 	private static ConfigurableApplicationContext run(String cluster, Class<?>... beans) {
-		return new SpringApplicationBuilder(beans).properties(cluster, "server.address=127.0.0.1", "server.port=0",
-				"omnipaxos.server.pid=1", "omnipaxos.storage.type=memory", "omnipaxos.console.enabled=true",
-				"omnipaxos.requests.refuse-without-quorum=true",
-				"management.endpoints.web.exposure.include=omnipaxos,omnipaxoswork,metrics",
-				"management.endpoint.omnipaxoswork.access=unrestricted",
-				"spring.autoconfigure.exclude="
-						+ "org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration,"
-						+ "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,"
-						+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
+		return new SpringApplicationBuilder(beans)
+			.initializers((context) -> context.getBeanFactory()
+				.registerSingleton("mbeanServer", MBeanServerFactory.newMBeanServer()))
+			.properties(cluster, "server.address=127.0.0.1", "server.port=0", "omnipaxos.server.pid=1",
+					"omnipaxos.storage.type=memory", "omnipaxos.console.enabled=true",
+					"omnipaxos.requests.refuse-without-quorum=true",
+					"management.endpoints.web.exposure.include=omnipaxos,omnipaxoswork,metrics",
+					"management.endpoint.omnipaxoswork.access=unrestricted",
+					"management.endpoint.omnipaxos.access=unrestricted", "spring.jmx.enabled=true",
+					"management.endpoints.jmx.exposure.include=omnipaxos,omnipaxoswork",
+					"spring.autoconfigure.exclude="
+							+ "org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration,"
+							+ "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration,"
+							+ "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration")
 			.run();
 	}
 
@@ -233,6 +245,37 @@ class DurableWorkEndpointTests {
 			assertThat(endpoint.operate("order", "retry", null, null)).returns(503, WebEndpointResponse::getStatus);
 			assertThat(endpoint.works(null)).returns(200, WebEndpointResponse::getStatus);
 		}
+	}
+
+	@Test
+	void jmxTakesTheReleasedParameters() throws Exception {
+		start("jmx", "book");
+		awaitStatus("jmx", "WAITING", "waits for an answer");
+
+		assertThat(overJmx("Omnipaxoswork", "find", null, "WAITING", null, "jm", null, null, 1)).contains("id=jmx");
+		assertThat(overJmx("Omnipaxoswork", "change", "answer", "jmx", "approval", true, null, null, null, null, null,
+				null))
+			.contains("The workflow has the answer");
+		assertThat(signatures("Omnipaxoswork")).containsExactlyInAnyOrder(
+				"find[id, state, method, prefix, step, after, limit]",
+				"change[operation, id, name, value, json, messageId, state, method, prefix, step]");
+		assertThat(signatures("Omnipaxos")).containsExactlyInAnyOrder("omniPaxos[]", "log[name]", "withdrawEnd[]",
+				"operate[context, name, operation, node, index, listener]",
+				"change[context, configurationId, nodes, drain, takeBack, add, remove, alone, backup,"
+						+ " acceptEmptyStart]");
+	}
+
+	private static String overJmx(String endpoint, String operation, Object... arguments) throws JMException {
+		return application.getBean(MBeanServer.class).invoke(mbean(endpoint), operation, arguments, null).toString();
+	}
+
+	private static Stream<String> signatures(String endpoint) throws JMException {
+		return Stream.of(application.getBean(MBeanServer.class).getMBeanInfo(mbean(endpoint)).getOperations())
+			.map((one) -> one.getName() + Stream.of(one.getSignature()).map(MBeanParameterInfo::getName).toList());
+	}
+
+	private static ObjectName mbean(String endpoint) throws JMException {
+		return new ObjectName("org.springframework.boot:type=Endpoint,name=" + endpoint);
 	}
 
 	@Test
