@@ -11,6 +11,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.log.Callbacks;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.members.ChosenVoters;
 import io.omnipaxos.node.internal.members.MemberChanges;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NodeRuntime;
@@ -97,7 +98,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * {@linkplain OmniPaxosNode.Builder#voters chooses its voters}.
 	 */
 	public List<String> missingLogs() {
-		return this.runtime.hasStarted() ? this.runtime.changes().missingLogs() : List.of();
+		return chosen().map(ChosenVoters::missingLogs).orElse(List.of());
 	}
 
 	/**
@@ -106,7 +107,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * @return names of these logs
 	 */
 	public List<String> acceptEmptyStart() {
-		return this.runtime.hasStarted() ? this.runtime.changes().acceptEmptyStart() : List.of();
+		return chosen().map(ChosenVoters::acceptEmptyStart).orElse(List.of());
 	}
 
 	/**
@@ -349,8 +350,8 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * one quarter if the voters that stay are no majority
 	 */
 	public CompletableFuture<Void> handOverVote(Duration timeout) {
-		return this.runtime.hasStarted() ? Callbacks.apart(this.runtime.changes().leave(timeout))
-				: CompletableFuture.completedFuture(null);
+		return chosen().map((voters) -> Callbacks.apart(voters.leave(timeout)))
+			.orElseGet(() -> CompletableFuture.completedFuture(null));
 	}
 
 	/**
@@ -360,7 +361,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * @throws IllegalStateException if the node has not been started
 	 */
 	public void acceptVote() {
-		this.runtime.changes().acceptVote();
+		this.runtime.changes().chosen().ifPresent(ChosenVoters::accept);
 	}
 
 	/**
@@ -369,9 +370,11 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	 * {@link #handOverVote()}. Does nothing before the start of this node.
 	 */
 	public void expectSuccessor(boolean expected) {
-		if (this.runtime.hasStarted()) {
-			this.runtime.changes().expectSuccessor(expected);
-		}
+		chosen().ifPresent((voters) -> voters.expectSuccessor(expected));
+	}
+
+	private Optional<ChosenVoters> chosen() {
+		return this.runtime.hasStarted() ? this.runtime.changes().chosen() : Optional.empty();
 	}
 
 	/**

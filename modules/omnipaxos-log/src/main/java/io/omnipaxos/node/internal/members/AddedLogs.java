@@ -2,14 +2,12 @@ package io.omnipaxos.node.internal.members;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.Role;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
@@ -35,9 +33,6 @@ final class AddedLogs {
 
 	private final LastChange lastChange;
 
-	/** Whether the cluster chooses its voters. */
-	private final boolean automatic;
-
 	private @Nullable Proposal proposal;
 
 	/** Whether the other members were asked in this tick, and in the one before. */
@@ -45,10 +40,9 @@ final class AddedLogs {
 
 	private boolean asked;
 
-	AddedLogs(ChangeContext context, LastChange lastChange, boolean automatic) {
+	AddedLogs(ChangeContext context, LastChange lastChange) {
 		this.context = context;
 		this.lastChange = lastChange;
-		this.automatic = automatic;
 	}
 
 	void tick() {
@@ -81,13 +75,13 @@ final class AddedLogs {
 			}
 			else if (!LogReport.of(replica).waits()) {
 				ask(present);
-				if (isOnAll(log, (found) -> found == null || found.untouched(), present)) {
+				if (isOnAll((answer) -> !answer.hasBegun(log), present)) {
 					replica.command((core) -> core.awaitBeginning(present));
 				}
 			}
 			else if (leads) {
 				ask(present);
-				if (isOnAll(log, (found) -> found != null && found.waits(), present) && !mayExist(log)) {
+				if (isOnAll((answer) -> answer.reports(log, LogReport::waits), present) && !mayExist(log)) {
 					ready.add(log);
 				}
 			}
@@ -102,7 +96,7 @@ final class AddedLogs {
 	 * reached, it gets a vote, and the log continues.
 	 */
 	private boolean mayExist(String log) {
-		if (!this.automatic) {
+		if (!this.context.automatic()) {
 			return false;
 		}
 		this.context.survey().ask(this.context.others());
@@ -119,27 +113,19 @@ final class AddedLogs {
 		this.context.survey().ask(present.nodes());
 	}
 
-	/**
-	 * Returns whether all members are in this configuration, and report this of a log.
-	 * Those that don't have the log report nothing.
-	 */
-	private boolean isOnAll(String log, Predicate<@Nullable LogReport> holds, ClusterConfig present) {
-		Map<NodeId, Answer> answers = this.context.survey().answers();
-		String first = this.context.first().view().log();
-		return present.nodes().stream().map(answers::get).allMatch((answer) -> {
-			LogReport leading = (answer != null) ? answer.report().logs().get(first) : null;
-			LogReport found = (answer != null) ? answer.report().logs().get(log) : null;
-			return leading != null && leading.configurationId() == present.configurationId() && holds.test(found);
-		});
+	/** Returns whether all members are in this configuration, and meet a condition. */
+	private boolean isOnAll(Predicate<Answer> condition, ClusterConfig present) {
+		ClusterView view = this.context.view();
+		Predicate<Answer> isThere = (answer) -> answer.reports(view.first().name(),
+				(leading) -> leading.configurationId() == present.configurationId());
+		return view.saying(isThere.and(condition)).containsAll(present.nodes());
 	}
 
 	private void name(List<String> logs, ClusterConfig present) {
 		ClusterConfig next = present.next();
-		Map<NodeId, Answer> answers = this.context.survey().answers();
 		// Other nodes may still have a log that the release of the members has dropped.
-		answers.keySet().retainAll(present.nodes());
-		if ((this.proposal == null || this.proposal.isOver())
-				&& this.context.readiness(answers).obstacle(present, next, List.of()) == null) {
+		Readiness members = new Readiness(this.context.view(present.nodes()::contains));
+		if ((this.proposal == null || this.proposal.isOver()) && members.obstacle(present, next, List.of()) == null) {
 			this.proposal = this.context.propose(next, Payload.of(JSON.writeValueAsBytes(logs)));
 		}
 	}

@@ -76,8 +76,7 @@ record Autopilot(ClusterView view, VoterRules rules) {
 			return Idle.CONTENT;
 		}
 		List<NodeId> added = next.nodes().stream().filter((node) -> !present.nodes().contains(node)).toList();
-		Readiness readiness = new Readiness(this.view, this.view.answers());
-		Obstacle obstacle = readiness.ofLogs(new TreeSet<>(shared), present, next, added);
+		Obstacle obstacle = new Readiness(this.view).ofLogs(new TreeSet<>(shared), present, next, added);
 		if (obstacle != null) {
 			return new Blocked(next, obstacle.reason());
 		}

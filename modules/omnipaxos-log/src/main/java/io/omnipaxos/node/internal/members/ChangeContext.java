@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.ClusterConfig;
@@ -21,45 +24,32 @@ import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.Survey.Answer;
 import org.jspecify.annotations.Nullable;
 
-/** What changes of members need. */
-final class ChangeContext {
-
-	private final NodeId self;
-
-	private final List<Replica> replicas;
-
-	private final Transport transport;
-
-	private final TransportPeers transportPeers;
-
-	private final PeerStorageIds remembered;
-
-	private final Survey survey;
-
-	private final KnownLogs known;
-
-	private volatile @Nullable ClusterConfig proposed;
-
-	ChangeContext(NodeId self, Map<String, Replica> replicas, Transport transport, TransportPeers transportPeers,
-			PeerStorageIds remembered, Survey survey, KnownLogs known) {
-		this.self = self;
-		this.replicas = List.copyOf(new TreeMap<>(replicas).values());
-		this.transport = transport;
-		this.transportPeers = transportPeers;
-		this.remembered = remembered;
-		this.survey = survey;
-		this.known = known;
-
-	}
+/**
+ * What changes of members need.
+ *
+ * @param automatic whether the cluster chooses its voters
+ * @param replicas logs of this node, sorted by their names
+ * @param remembered storages that it remembers of other nodes
+ * @param proposed its last proposal
+ */
+record ChangeContext(NodeId self, String storageId, boolean automatic, List<Replica> replicas, Transport transport,
+		TransportPeers transportPeers, PeerStorageIds remembered, Survey survey, KnownLogs known,
+		AtomicReference<@Nullable ClusterConfig> proposed) {
 
 	/**
 	 * Returns what this node knows now. An answer that arrives meanwhile still counts as
 	 * pending, and the logs are at least as recent as the answers.
 	 */
 	ClusterView view() {
+		return view((node) -> true);
+	}
+
+	/** Returns the same with the answers of only some nodes. */
+	ClusterView view(Predicate<NodeId> counts) {
 		Set<NodeId> others = others();
 		Set<NodeId> pending = others.stream().filter(this.survey::awaits).collect(Collectors.toUnmodifiableSet());
-		Map<NodeId, Answer> answers = Collections.unmodifiableMap(this.survey.answers());
+		Map<NodeId, Answer> answers = this.survey.answers();
+		answers.keySet().removeIf(counts.negate());
 		int first = this.replicas.indexOf(first());
 		List<LogView> logs = this.replicas.stream().map(LogView::of).toList();
 		Set<NodeId> all = new TreeSet<>(answers.keySet());
@@ -67,21 +57,12 @@ final class ChangeContext {
 		Map<NodeId, String> disks = latestStorages(all);
 		disks.values().removeIf((storage) -> storage.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX));
 		return new ClusterView(this.self, logs, logs.get(first), this.known.counts(), others,
-				Map.copyOf(this.transport.connections()), pending, answers, this.survey.heard(),
-				Set.copyOf(disks.keySet()), Map.copyOf(addresses()));
-	}
-
-	NodeId self() {
-		return this.self;
+				Map.copyOf(this.transport.connections()), pending, Collections.unmodifiableMap(answers),
+				this.survey.heard(), Set.copyOf(disks.keySet()), Map.copyOf(addresses()));
 	}
 
 	Replica replica(String log) {
 		return this.replicas.stream().filter((replica) -> replica.view().log().equals(log)).findAny().orElseThrow();
-	}
-
-	/** Returns the logs, sorted by their names. */
-	List<Replica> replicas() {
-		return this.replicas;
 	}
 
 	/** Returns the log that decides between concurrent changes. */
@@ -107,10 +88,8 @@ final class ChangeContext {
 	 * @param metadata metadata to be decided with it
 	 */
 	Proposal propose(ClusterConfig next, Payload metadata) {
-		this.proposed = next;
-		Map<NodeId, String> addresses = addresses();
-		addresses.keySet().retainAll(next.nodes());
-		return Proposal.make(first(), new Membership(next, storages(next.nodes()), addresses, true), metadata);
+		this.proposed.set(next);
+		return Proposal.make(first(), membership(next, storages(next.nodes()), addresses()), metadata);
 	}
 
 	/**
@@ -118,9 +97,7 @@ final class ChangeContext {
 	 * happens if it no longer leads, or another change is first.
 	 */
 	void changeNow(String log, ClusterConfig next) {
-		Map<NodeId, String> addresses = addresses();
-		addresses.keySet().retainAll(next.nodes());
-		Membership members = new Membership(next, allStorages(next), addresses, true);
+		Membership members = membership(next, allStorages(next), addresses());
 		replica(log).command((core) -> {
 			if (core.status().configuration().configurationId() < next.configurationId()) {
 				core.changeMembersNow(members);
@@ -130,10 +107,19 @@ final class ChangeContext {
 
 	/** Returns a later configuration of the present members, with what the log names. */
 	Membership sameMembers(ClusterConfig next) {
-		Membership named = first().view().membership();
-		Map<NodeId, String> addresses = new TreeMap<>((named != null) ? named.addresses() : Map.of());
+		return membership(next, allStorages(next), named(Membership::addresses));
+	}
+
+	/** Removes the addresses of all other nodes. */
+	static Membership membership(ClusterConfig next, Map<NodeId, String> storages, Map<NodeId, String> addresses) {
 		addresses.keySet().retainAll(next.nodes());
-		return new Membership(next, allStorages(next), addresses, true);
+		return new Membership(next, storages, addresses, true);
+	}
+
+	/** Returns a copy of what the first log says about its members. */
+	private Map<NodeId, String> named(Function<Membership, Map<NodeId, String>> facts) {
+		Membership named = first().view().membership();
+		return new TreeMap<>((named != null) ? facts.apply(named) : Map.of());
 	}
 
 	/** A founder may have ended before this node met it. */
@@ -146,30 +132,15 @@ final class ChangeContext {
 	/** A member only gets its vote back for another storage if an operator adds it. */
 	private Map<NodeId, String> latestStorages(Collection<NodeId> nodes) {
 		Map<NodeId, String> storages = storages(List.copyOf(nodes));
-		Membership named = first().view().membership();
-		if (named != null) {
-			storages.putAll(named.storages());
-		}
+		storages.putAll(named(Membership::storages));
 		storages.keySet().retainAll(nodes);
 		return storages;
 	}
 
 	/** Returns whether the last proposal of this node has led to a configuration. */
 	boolean hasProposed(ClusterConfig present) {
-		ClusterConfig last = this.proposed;
+		ClusterConfig last = this.proposed.get();
 		return last != null && last.isSameAs(present);
-	}
-
-	Survey survey() {
-		return this.survey;
-	}
-
-	KnownLogs known() {
-		return this.known;
-	}
-
-	Readiness readiness(Map<NodeId, Answer> answers) {
-		return new Readiness(view(), answers);
 	}
 
 	/** Returns the nodes that this one talks to. */
@@ -198,11 +169,6 @@ final class ChangeContext {
 				this.transportPeers.met(node, address);
 			}
 		});
-	}
-
-	/** Keeps trying to reach these members after they have lost their votes. */
-	void keep(List<NodeId> nodes) {
-		this.transportPeers.keep(nodes);
 	}
 
 	private static void merge(Map<NodeId, String> better, Map<NodeId, String> addresses) {
@@ -236,11 +202,7 @@ final class ChangeContext {
 	 * operator may have mistyped its address, and the log would keep that.
 	 */
 	Map<NodeId, String> addresses() {
-		Map<NodeId, String> addresses = new TreeMap<>();
-		Membership named = first().view().membership();
-		if (named != null) {
-			addresses.putAll(named.addresses());
-		}
+		Map<NodeId, String> addresses = named(Membership::addresses);
 		merge(this.transportPeers.peers().addresses(), addresses);
 		merge(this.transport.addresses(), addresses);
 		return addresses;

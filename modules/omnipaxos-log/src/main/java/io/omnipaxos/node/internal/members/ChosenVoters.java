@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.core.message.ProposalMessage.Propose;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.members.NodeReport.LogReport;
 import io.omnipaxos.node.internal.members.NodeReport.Presence;
 import io.omnipaxos.node.internal.members.NodeReport.Standing;
 import io.omnipaxos.node.internal.members.Survey.Answer;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Carries out what {@link Autopilot} and {@link Candidacy} decide, and tells the other
  * nodes whether this one wants a vote. Thread-safe, except for the ticks.
  */
-final class ChosenVoters {
+public final class ChosenVoters {
 
 	private static final Logger logger = LoggerFactory.getLogger(ChosenVoters.class);
 
@@ -63,6 +64,8 @@ final class ChosenVoters {
 	/** Set to an earlier time when a node reports that it stops. */
 	private volatile long dueNanos = System.nanoTime();
 
+	private volatile List<String> missing = List.of();
+
 	private @Nullable ClusterView before;
 
 	private Autopilot.@Nullable Propose proposed;
@@ -80,23 +83,36 @@ final class ChosenVoters {
 	}
 
 	/** Lets this node get a vote, and cancels a hand-over. */
-	void accept() {
+	public void accept() {
 		Stop stop = this.wish.getAndUpdate((old) -> new Wish(false, old.expectsSuccessor(), null)).stop();
 		if (stop != null) {
 			stop.handOver().cancel(false);
 		}
 	}
 
-	void expectSuccessor(boolean expected) {
+	/** Sets whether a node is on its way that could vote instead of this one. */
+	public void expectSuccessor(boolean expected) {
 		this.wish.updateAndGet((old) -> new Wish(old.starts(), expected, old.stop()));
 	}
 
 	/** Returns a future that completes when the cluster no longer needs this node. */
-	CompletableFuture<Void> leave(Duration timeout) {
+	public CompletableFuture<Void> leave(Duration timeout) {
 		Stop stop = new Stop(this.ended.copy(), System.nanoTime(), timeout);
 		Wish earlier = this.wish
 			.getAndUpdate((old) -> (old.stop() != null) ? old : new Wish(old.starts(), old.expectsSuccessor(), stop));
 		return Objects.requireNonNullElse(earlier.stop(), stop).handOver();
+	}
+
+	/** Returns the logs that an earlier release had, and no node within reach has. */
+	public List<String> missingLogs() {
+		return this.missing.stream().filter(this.context.known()::exists).toList();
+	}
+
+	/** Lets the missing logs begin again, and returns their names. */
+	public List<String> acceptEmptyStart() {
+		List<String> logs = missingLogs();
+		logs.forEach(this.context.known()::end);
+		return logs;
 	}
 
 	/** The node stops before the cluster has answered, so a copy may be unfinished. */
@@ -151,6 +167,20 @@ final class ChosenVoters {
 		if (stop != null || now - this.dueNanos >= 0) {
 			this.dueNanos = now + Math.min(LONGEST_PERIOD.toNanos(), this.rules.replaceAfter().toNanos() / 10);
 			steer(now);
+		}
+		findMissingLogs();
+	}
+
+	/** This runs at every tick, so it only takes a view while a log is empty. */
+	private void findMissingLogs() {
+		if (this.missing.isEmpty() && this.context.replicas().stream().noneMatch(LogReport::isUntouched)) {
+			return;
+		}
+		this.missing = this.context.view().missing(this.missing);
+		if (!this.missing.isEmpty() && this.repetitions.isDue(NodeId.NONE, "missing")) {
+			logger.error("An earlier release had the logs {}, and no node that can be reached has them. They wait for"
+					+ " such a node. If none can return, accept an empty start: as health describes, or without"
+					+ " Actuator by calling OmniPaxosNode.acceptEmptyStart()", this.missing);
 		}
 	}
 

@@ -111,6 +111,13 @@ record ClusterView(NodeId self, List<LogView> logs, LogView first, Map<String, I
 		return answersOf(voters()).count() >= present().prepareQuorum() && !hasBegun(voters(), log);
 	}
 
+	/** Returns the missing logs. While answers are due, only those that were before. */
+	List<String> missing(List<String> before) {
+		Predicate<String> missing = awaits(this.others) ? before::contains : this::isMissing;
+		Stream<String> waiting = this.logs.stream().filter((log) -> log.report().waits()).map(LogView::name);
+		return waiting.filter((log) -> KnownLogs.exists(log, this.known)).filter(missing).toList();
+	}
+
 	/**
 	 * Returns whether no node has a log, although a majority of the voters knows that it
 	 * exists. Answers from before its beginning don't say so.

@@ -20,20 +20,13 @@ final class LaterLogs {
 
 	private final ChangeContext context;
 
-	private final boolean automatic;
-
 	private final Map<Replica, Proposal> proposed = new HashMap<>();
 
 	/** The last configuration for which outdated answers were replaced. */
 	private int askedAgainIn;
 
-	/**
-	 * Creates the step.
-	 * @param automatic whether the cluster chooses its voters
-	 */
-	LaterLogs(ChangeContext context, boolean automatic) {
+	LaterLogs(ChangeContext context) {
 		this.context = context;
-		this.automatic = automatic;
 	}
 
 	void tick() {
@@ -48,7 +41,7 @@ final class LaterLogs {
 			}
 			if (status.indexes().accepted() == 0 && !status.connectivity().leader()) {
 				replica.command((core) -> core.learnWith(latest));
-				if (this.automatic) {
+				if (this.context.automatic()) {
 					// A voter that lacks the log may have opened it before its holder had
 					// a vote.
 					replica.command((core) -> core.askAlso(latest.configuration()));
@@ -62,7 +55,7 @@ final class LaterLogs {
 
 	private void follow(Replica replica, Membership latest) {
 		Proposal before = this.proposed.get(replica);
-		if (this.automatic) {
+		if (this.context.automatic()) {
 			followWithHolders(replica.view().log());
 		}
 		else if (before == null || before.isOver()) {

@@ -8,20 +8,14 @@ import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.log.Replica;
 
 /**
  * Continues all logs with this node alone, after the majority of the voters is lost
  * permanently.
- *
- * @param self this node
- * @param storageId identity of its storage
- * @param automatic whether the cluster chooses its voters
- * @param context what is known of the cluster
  */
-record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext context) {
+record LoneNode(ChangeContext context) {
 
 	/**
 	 * Of two forks, the later one counts. But a node that keeps a majority in some logs
@@ -39,22 +33,21 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {
-		LostMajority loss = new LostMajority(this.self, this.storageId, this.automatic, this.context);
+		LostMajority loss = new LostMajority(this.context);
 		String objection = loss.objection();
 		if (objection != null) {
 			return CompletableFuture.failedFuture(new IllegalStateException(objection));
 		}
 		ClusterConfig alone = nextConfiguration();
-		Map<NodeId, String> addresses = this.context.addresses();
-		addresses.keySet().retainAll(alone.nodes());
-		Membership next = new Membership(alone, Map.of(this.self, this.storageId), addresses, true);
+		Membership next = ChangeContext.membership(alone, Map.of(this.context.self(), this.context.storageId()),
+				this.context.addresses());
 		List<Replica> replicas = new ArrayList<>(this.context.replicas());
 		List<Replica> missing = replicas.stream().filter(loss::mayBeMissing).toList();
 		missing.forEach((replica) -> this.context.known().presume(replica.view().log()));
 		replicas.removeAll(missing);
-		if (!this.automatic) {
+		if (!this.context.automatic()) {
 			// Logs only compare if their nodes connect, and no discovery finds these.
-			this.context.keep(this.context.voters());
+			this.context.transportPeers().keep(this.context.voters());
 		}
 		List<Replica> deciding = replicas.stream().filter(loss::hasMajority).toList();
 		long time = System.currentTimeMillis() - (deciding.isEmpty() ? 0 : YIELDING.toMillis());
@@ -86,7 +79,7 @@ record LoneNode(NodeId self, String storageId, boolean automatic, ChangeContext 
 			.mapToInt((replica) -> replica.view().status().configuration().configurationId())
 			.max()
 			.orElse(0);
-		return new ClusterConfig(last + LEAP, List.of(this.self), null);
+		return new ClusterConfig(last + LEAP, List.of(this.context.self()), null);
 	}
 
 }

@@ -24,20 +24,15 @@ import org.jspecify.annotations.Nullable;
  * Judges whether the majority of the voters is lost, and this node is the one to
  * {@linkplain LoneNode continue alone}. Only logs in memory are known to be lost with
  * their processes.
- *
- * @param self this node
- * @param storageId identity of its storage
- * @param automatic whether the cluster chooses its voters
- * @param context what is known of the cluster
  */
-record LostMajority(NodeId self, String storageId, boolean automatic, ChangeContext context) {
+record LostMajority(ChangeContext context) {
 
 	/**
 	 * The lost nodes may have had entries that this one has not learnt of. An operator
 	 * has to accept an empty start separately.
 	 */
 	boolean mayBeMissing(Replica replica) {
-		return this.automatic && LogReport.isUntouched(replica);
+		return this.context.automatic() && LogReport.isUntouched(replica);
 	}
 
 	/** Returns what speaks against continuing alone, or {@code null} if nothing does. */
@@ -48,7 +43,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 		if (hasStopped()) {
 			return "The logs of this node have stopped. Its health says why";
 		}
-		if (!this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
+		if (!this.context.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX)) {
 			return "The logs of this cluster are not in memory, so the other nodes may return with theirs. If these are"
 					+ " lost, stop all nodes, and run the command 'recover' of the storage tool";
 		}
@@ -107,7 +102,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 	private Map<NodeId, Progress> progressOfOthers(ReplicaView log) {
 		ReplicaStatus own = log.status();
 		Map<NodeId, Progress> others = new HashMap<>();
-		if (this.automatic) {
+		if (this.context.automatic()) {
 			this.context.survey().answers().forEach((node, answer) -> {
 				if (this.context.isConnected(node) && !answer.stops()) {
 					others.put(node, Progress.of(answer.report().logs().get(log.log()), own));
@@ -137,7 +132,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 			return true;
 		}
 		ClusterConfig voters = log.configuration();
-		return this.automatic && !LogReport.isUntouched(replica)
+		return this.context.automatic() && !LogReport.isUntouched(replica)
 				&& voters.nodes()
 					.stream()
 					.filter((voter) -> mayVote(voter, replica.view().log(), voters))
@@ -165,7 +160,7 @@ record LostMajority(NodeId self, String storageId, boolean automatic, ChangeCont
 	}
 
 	private boolean isThere(NodeId node) {
-		return node.equals(this.self) || this.context.isConnected(node);
+		return node.equals(this.context.self()) || this.context.isConnected(node);
 	}
 
 	/**

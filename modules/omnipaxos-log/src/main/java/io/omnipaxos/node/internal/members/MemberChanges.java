@@ -7,10 +7,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 import io.omnipaxos.core.LogDivergedException;
@@ -40,19 +43,11 @@ public final class MemberChanges {
 		.thenComparing((replica) -> replica.view().membership(), Comparator.nullsLast(LATEST_FIRST))
 		.thenComparing((replica) -> replica.view().log());
 
-	private final NodeId self;
-
-	private final String storageId;
-
-	private final Transport transport;
-
 	private final ChangeContext context;
 
 	private final LaterLogs laterLogs;
 
 	private final AddedLogs addedLogs;
-
-	private final MissingLogs missingLogs;
 
 	private final ClusterStart clusterStart;
 
@@ -97,22 +92,21 @@ public final class MemberChanges {
 			TransportPeers transportPeers, PeerStorageIds remembered, @Nullable VoterRules rules,
 			@Nullable String fixedVoters) {
 		this.fixedVoters = fixedVoters;
-		this.self = config.server().pid();
-		this.storageId = storage.storageId();
-		this.transport = transport;
+		NodeId self = config.server().pid();
+		String storageId = storage.storageId();
 		LastChange lastChange = new LastChange(replicas.values());
 		KnownLogs known = new KnownLogs(storage, replicas.values(), dropped);
-		Survey survey = new Survey(this.self, transport.canChangePeers(), this.storageId, replicas, lastChange, known,
-				exchange, transportPeers);
-		this.context = new ChangeContext(this.self, replicas, transport, transportPeers, remembered, survey, known);
-		this.missingLogs = new MissingLogs(this.context);
-		this.laterLogs = new LaterLogs(this.context, rules != null);
-		this.addedLogs = new AddedLogs(this.context, lastChange, rules != null);
+		Survey survey = new Survey(self, transport.canChangePeers(), storageId, replicas, lastChange, known, exchange,
+				transportPeers);
+		this.context = new ChangeContext(self, storageId, rules != null, List.copyOf(new TreeMap<>(replicas).values()),
+				transport, transportPeers, remembered, survey, known, new AtomicReference<>());
+		this.laterLogs = new LaterLogs(this.context);
+		this.addedLogs = new AddedLogs(this.context, lastChange);
 		this.clusterStart = new ClusterStart(replicas.values(), transport, rules != null);
-		boolean inMemory = this.storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
+		boolean inMemory = storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
 		boolean fixedIds = rules == null && fixedVoters == null;
 		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
-		String disk = (inMemory || this.storageId.isEmpty() || fixedVoters != null) ? null : this.storageId;
+		String disk = (inMemory || storageId.isEmpty() || fixedVoters != null) ? null : storageId;
 		this.olderCopies = new OlderCopies(disk, exchange, mayRemember, this.forgottenVotes, this.lostWrites,
 				this.context);
 		this.names = (rules != null && disk != null && !replicas.isEmpty())
@@ -172,16 +166,6 @@ public final class MemberChanges {
 		return this.lostWrites.latest();
 	}
 
-	/** Returns the logs that an earlier release had, and no node within reach has. */
-	public List<String> missingLogs() {
-		return this.missingLogs.names();
-	}
-
-	/** Lets the missing logs begin again, and returns their names. */
-	public List<String> acceptEmptyStart() {
-		return this.missingLogs.giveUp();
-	}
-
 	/** Returns the nodes that a log of a new cluster waits for. */
 	public List<NodeId> awaitedNodes(Replica replica) {
 		return this.clusterStart.awaited(replica);
@@ -198,18 +182,18 @@ public final class MemberChanges {
 		if (this.context.replicas().isEmpty()) {
 			return "This node has no log, and only logs have members";
 		}
-		if (!this.transport.canChangePeers()) {
+		if (!this.context.transport().canChangePeers()) {
 			return "The members can't change while the logs are running, because the transport of this node"
 					+ " needs a restart for that. End the configuration instead";
 		}
 		for (Map.Entry<NodeId, String> added : wish.add().entrySet()) {
 			String objection = (this.fixedVoters != null) ? this.fixedVoters
-					: this.transport.objectionTo(added.getValue());
+					: this.context.transport().objectionTo(added.getValue());
 			if (objection != null) {
 				return "%s can't be added at %s. %s".formatted(added.getKey(), added.getValue(), objection);
 			}
-			boolean named = !added.getValue().isEmpty() || added.getKey().equals(this.self);
-			if (!named && !this.transport.finds(added.getKey())) {
+			boolean named = !added.getValue().isEmpty() || added.getKey().equals(this.context.self());
+			if (!named && !this.context.transport().finds(added.getKey())) {
 				return ("The address of %s is not known. Add the node with the address of its web server, such"
 						+ " as '%s=http://kv-%2$d:8080'")
 					.formatted(added.getKey(), added.getKey().value());
@@ -260,44 +244,22 @@ public final class MemberChanges {
 
 	/** Continues without the other voters, which are lost permanently. */
 	public CompletableFuture<ClusterConfig> continueAlone() {
-		return new LoneNode(this.self, this.storageId, this.chosen != null, this.context).start();
+		return new LoneNode(this.context).start();
 	}
 
 	/** Returns whether nothing speaks against that. */
 	public boolean canContinueAlone() {
-		return lostMajority().objection() == null;
+		return new LostMajority(this.context).objection() == null;
 	}
 
 	/** Returns the nodes that should continue instead of this one. */
 	public List<NodeId> nodesAhead() {
-		return lostMajority().nodesAhead();
+		return new LostMajority(this.context).nodesAhead();
 	}
 
-	private LostMajority lostMajority() {
-		return new LostMajority(this.self, this.storageId, this.chosen != null, this.context);
-	}
-
-	/**
-	 * Has another node vote instead of this one.
-	 * @param timeout when it stops anyway
-	 * @return future that completes when this node may stop
-	 */
-	public CompletableFuture<Void> leave(Duration timeout) {
-		return (this.chosen != null) ? this.chosen.leave(timeout) : CompletableFuture.completedFuture(null);
-	}
-
-	/** Lets this node get a vote, after its start or after {@link #leave}. */
-	public void acceptVote() {
-		if (this.chosen != null) {
-			this.chosen.accept();
-		}
-	}
-
-	/** Sets whether a node is on its way that could vote instead of this one. */
-	public void expectSuccessor(boolean expected) {
-		if (this.chosen != null) {
-			this.chosen.expectSuccessor(expected);
-		}
+	/** Returns what chooses the voters, unless operators name them. */
+	public Optional<ChosenVoters> chosen() {
+		return Optional.ofNullable(this.chosen);
 	}
 
 	/** Returns whether a change that was requested at this node is in progress. */
@@ -316,7 +278,6 @@ public final class MemberChanges {
 		}
 		if (this.chosen != null) {
 			this.chosen.tick();
-			this.missingLogs.check();
 		}
 		if (this.changes.isEmpty()) {
 			tickLogs();

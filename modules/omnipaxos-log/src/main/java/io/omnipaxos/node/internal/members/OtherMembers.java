@@ -2,7 +2,6 @@ package io.omnipaxos.node.internal.members;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +81,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 		LogReport log = LogReport.of(this.context.first());
 		CompletableFuture<Boolean> known = this.upToDate;
 		if ((log.votes() && log.decided() > 0) || (known != null && known.getNow(false))) {
-			ClusterConfig present = this.context.first().view().status().configuration();
+			ClusterConfig present = this.context.present();
 			this.met.addAll(present.nodes());
 			if (this.base == null || this.context.hasProposed(present)) {
 				this.base = present;
@@ -141,22 +140,22 @@ final class OtherMembers extends Change<ClusterConfig> {
 		this.context.survey().ask(concerned);
 		// An answer that arrives between the two decisions would allow a change to the
 		// same members.
-		Map<NodeId, Answer> answers = this.context.survey().answers();
+		ClusterView view = this.context.view();
 		if (this.reached == null && !current) {
-			Obstacle obstacle = this.context.readiness(answers).obstacle(present, present, List.of());
+			Obstacle obstacle = new Readiness(view).obstacle(present, present, List.of());
 			this.missing = (obstacle != null) ? obstacle.reason()
 					: "log %s does not know its members yet".formatted(first.log());
 			return;
 		}
-		if (this.reached == null && isFulfilled(present, first.membership(), answers)) {
+		if (this.reached == null && isFulfilled(present, first.membership(), view)) {
 			this.reached = present;
 		}
 		ClusterConfig wanted = this.reached;
 		if (wanted != null) {
-			settle(wanted, answers);
+			settle(wanted, view);
 		}
 		else if (this.proposal == null || this.proposal.isOver()) {
-			prepare(present, answers);
+			prepare(present, view);
 		}
 	}
 
@@ -174,9 +173,9 @@ final class OtherMembers extends Change<ClusterConfig> {
 		return known.getNow(false);
 	}
 
-	private boolean isFulfilled(ClusterConfig present, @Nullable Membership named, Map<NodeId, Answer> answers) {
+	private boolean isFulfilled(ClusterConfig present, @Nullable Membership named, ClusterView view) {
 		return isWanted(present)
-				&& this.wish.add().keySet().stream().allMatch((node) -> votes(node, present, answers, named))
+				&& this.wish.add().keySet().stream().allMatch((node) -> votes(node, present, view, named))
 				&& (named == null || this.wish.add().entrySet().stream().allMatch((one) -> isFound(one, named)));
 	}
 
@@ -201,42 +200,25 @@ final class OtherMembers extends Change<ClusterConfig> {
 	 * A member may have lost its storage, and its vote with it. It does not know that at
 	 * first, but its log is empty while others have entries.
 	 */
-	private boolean votes(NodeId member, ClusterConfig present, Map<NodeId, Answer> answers,
-			@Nullable Membership named) {
-		Answer answer = answers.get(member);
-		if (answer == null) {
-			return false;
-		}
+	private boolean votes(NodeId member, ClusterConfig present, ClusterView view, @Nullable Membership named) {
 		String storage = (named != null) ? named.storages().get(member) : null;
 		if (storage != null) {
-			return storage.equals(answer.report().storageId());
+			return view.says(member, (answer) -> storage.equals(answer.report().storageId()));
 		}
-		LogReport log = firstLog(answer);
-		return log != null && (log.decided() > 0 || present.nodes().stream().allMatch((node) -> {
-			LogReport other = firstLog(answers.get(node));
-			return other != null && other.decided() == 0;
-		})) && answer.report()
-			.logs()
-			.entrySet()
-			.stream()
-			.allMatch((one) -> votes(one.getKey(), one.getValue(), answers.values()));
+		String first = view.first().name();
+		List<NodeId> empty = view.saying((answer) -> answer.knows(first) && !answer.holds(first));
+		return view.says(member, (answer) -> (answer.holds(first) || empty.containsAll(present.nodes()))
+				&& answer.report().logs().keySet().stream().allMatch((log) -> votesIn(log, answer, view)));
 	}
 
 	/** A log that ends names the storages of the connected nodes. */
-	private static boolean votes(String log, LogReport own, Collection<Answer> answers) {
-		return (own.decided() > 0) ? own.votes()
-				: answers.stream()
-					.map((answer) -> answer.report().logs().get(log))
-					.allMatch((other) -> other == null || other.decided() == 0);
-	}
-
-	private @Nullable LogReport firstLog(@Nullable Answer answer) {
-		return (answer != null) ? answer.report().logs().get(this.context.first().view().log()) : null;
+	private static boolean votesIn(String log, Answer own, ClusterView view) {
+		return own.holds(log) ? own.reports(log, LogReport::votes) : !view.holds(view.answers().keySet(), log);
 	}
 
 	/** The other logs follow by themselves, whichever node has begun the change. */
-	private void settle(ClusterConfig wanted, Map<NodeId, Answer> answers) {
-		Obstacle obstacle = this.context.readiness(answers).ofFollowing(wanted);
+	private void settle(ClusterConfig wanted, ClusterView view) {
+		Obstacle obstacle = new Readiness(view).ofFollowing(wanted);
 		if (obstacle == null) {
 			answer().complete(wanted);
 			return;
@@ -247,7 +229,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 		}
 	}
 
-	private void prepare(ClusterConfig present, Map<NodeId, Answer> answers) {
+	private void prepare(ClusterConfig present, ClusterView view) {
 		List<NodeId> nodes = new ArrayList<>(present.nodes());
 		List<NodeId> removed = this.wish.add()
 			.keySet()
@@ -258,11 +240,7 @@ final class OtherMembers extends Change<ClusterConfig> {
 			refuse("%s is no longer a member. Send the request again to add the node".formatted(removed.get(0)));
 			return;
 		}
-		if (this.wish.add()
-			.keySet()
-			.stream()
-			.map(answers::get)
-			.anyMatch((answer) -> answer != null && answer.stops())) {
+		if (view.answersOf(this.wish.add().keySet()).anyMatch(Answer::stops)) {
 			refuse("a node that was to be added is stopping");
 			return;
 		}
@@ -275,9 +253,9 @@ final class OtherMembers extends Change<ClusterConfig> {
 		boolean keeps = this.wish.quorums() == null && nodes.size() == present.nodes().size();
 		ClusterConfig next = new ClusterConfig(Math.addExact(present.configurationId(), 1), nodes,
 				keeps ? present.flexibleQuorum() : this.wish.quorums());
-		Obstacle obstacle = this.context.readiness(answers).obstacle(present, next, this.wish.add().keySet());
+		Obstacle obstacle = new Readiness(view).obstacle(present, next, this.wish.add().keySet());
 		if (obstacle == null) {
-			begin(next, present, answers);
+			begin(next, present, view);
 		}
 		else if (obstacle.lasting()) {
 			refuse(obstacle.reason());
@@ -287,8 +265,8 @@ final class OtherMembers extends Change<ClusterConfig> {
 		}
 	}
 
-	private void begin(ClusterConfig next, ClusterConfig present, Map<NodeId, Answer> answers) {
-		LogView unknown = this.context.readiness(answers).unknownLog(next, present);
+	private void begin(ClusterConfig next, ClusterConfig present, ClusterView view) {
+		LogView unknown = new Readiness(view).unknownLog(next, present);
 		if (unknown == null) {
 			propose(next);
 		}

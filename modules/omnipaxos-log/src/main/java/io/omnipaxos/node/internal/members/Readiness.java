@@ -1,11 +1,10 @@
 package io.omnipaxos.node.internal.members;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.ReplicaStatus;
@@ -22,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * new members need the logs beforehand, and enough nodes must be running.
  *
  * @param view what this node knows now
- * @param answers reports of the nodes that count
  */
-record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
+record Readiness(ClusterView view) {
 
 	/**
 	 * Finds an obstacle for a configuration.
@@ -44,7 +42,7 @@ record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 			obstacle = (obstacle != null) ? obstacle : ofLog(log, present);
 			obstacle = (obstacle != null) ? obstacle : ofVotes(log, present);
 			for (NodeId node : added) {
-				obstacle = (obstacle != null) ? obstacle : ofNode(node, this.answers.get(node), log, present);
+				obstacle = (obstacle != null) ? obstacle : ofNode(node, this.view.answers().get(node), log, present);
 			}
 		}
 		return (obstacle != null) ? obstacle : ofQuorum(next, logs);
@@ -91,29 +89,23 @@ record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 	 * node that has lost its storage lacks logs that others have.
 	 */
 	private Set<String> logs(ClusterConfig present) {
-		Set<String> logs = this.answers.values()
+		boolean confirmed = this.view.answersOf(present.nodes()).count() >= present.prepareQuorum();
+		return this.view.answers()
+			.values()
 			.stream()
-			.flatMap((answer) -> answer.report().logs().keySet().stream())
+			.flatMap((answer) -> answer.logs((log) -> !confirmed || !log.waits()))
 			.collect(Collectors.toCollection(TreeSet::new));
-		long members = present.nodes().stream().filter(this.answers::containsKey).count();
-		if (members >= present.prepareQuorum()) {
-			logs.removeIf((log) -> this.answers.values()
-				.stream()
-				.map((answer) -> answer.report().logs().get(log))
-				.allMatch((report) -> report == null || report.waits()));
-		}
-		return logs;
 	}
 
 	private @Nullable Obstacle ofTransports(ClusterConfig present) {
-		for (Map.Entry<NodeId, Answer> one : this.answers.entrySet()) {
-			if (!one.getValue().report().canChange()) {
-				return Obstacle
-					.lasting("the transport of %s can't change its peers while it is running".formatted(one.getKey()));
-			}
+		List<NodeId> fixed = this.view.saying((answer) -> !answer.report().canChange());
+		if (!fixed.isEmpty()) {
+			return Obstacle
+				.lasting("the transport of %s can't change its peers while it is running".formatted(fixed.get(0)));
 		}
 		for (NodeId member : present.nodes()) {
-			if (!this.answers.containsKey(member) && !member.equals(this.view.self()) && this.view.hears(member)) {
+			if (!this.view.answers().containsKey(member) && !member.equals(this.view.self())
+					&& this.view.hears(member)) {
 				return Obstacle.passing("%s is connected, but does not answer".formatted(member));
 			}
 		}
@@ -140,7 +132,7 @@ record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 			return Obstacle.passing("log %s has not started".formatted(log));
 		}
 		// This node may have chosen another log as the one that leads the changes.
-		if (own.report().untouched() && this.answers.values().stream().anyMatch((answer) -> answer.holds(log))) {
+		if (own.report().untouched() && this.view.answers().values().stream().anyMatch((answer) -> answer.holds(log))) {
 			return Obstacle.passing("this node does not have log %s yet".formatted(log));
 		}
 		return status.connectivity().leader() ? null
@@ -153,10 +145,8 @@ record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 	 * not vote.
 	 */
 	private @Nullable Obstacle ofVotes(String log, ClusterConfig present) {
-		List<NodeId> voters = present.nodes().stream().filter((node) -> {
-			Answer answer = this.answers.get(node);
-			return answer != null && answer.reports(log, (report) -> report.runs() && report.votes());
-		}).toList();
+		Predicate<Answer> votes = (answer) -> answer.reports(log, (report) -> report.runs() && report.votes());
+		List<NodeId> voters = present.nodes().stream().filter((node) -> this.view.says(node, votes)).toList();
 		return (voters.size() >= present.writeQuorum()) ? null
 				: Obstacle.passing("only %s have a vote in log %s, but %s of %s are required".formatted(voters, log,
 						present.writeQuorum(), present));
@@ -199,13 +189,8 @@ record Readiness(ClusterView view, Map<NodeId, Answer> answers) {
 	 * or that has not been upgraded and lacks a log: the log would start empty there.
 	 */
 	private @Nullable Obstacle ofQuorum(ClusterConfig next, Set<String> logs) {
-		List<Long> ready = new ArrayList<>();
-		for (NodeId node : next.nodes()) {
-			Answer answer = this.answers.get(node);
-			if (answer != null && logs.stream().allMatch(answer::has)) {
-				ready.add(node.value());
-			}
-		}
+		List<NodeId> having = this.view.saying((answer) -> logs.stream().allMatch(answer::has));
+		List<Long> ready = next.nodes().stream().filter(having::contains).map(NodeId::value).toList();
 		return (ready.size() >= next.prepareQuorum()) ? null
 				: Obstacle
 					.passing(("only the nodes %2$s of %1$s are running and have the logs %3$s, but %4$s are required")
