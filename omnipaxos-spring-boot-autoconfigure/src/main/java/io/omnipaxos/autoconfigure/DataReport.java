@@ -24,8 +24,8 @@ final class DataReport {
 
 	private final DataSafety safety;
 
-	DataReport(ClusterFormation formation, StorageFactory storage) {
-		this.mode = formation.mode();
+	DataReport(ClusterMode mode, ClusterFormation formation, StorageFactory storage) {
+		this.mode = mode;
 		this.storage = storage;
 		this.safety = formation.safety(storage);
 	}

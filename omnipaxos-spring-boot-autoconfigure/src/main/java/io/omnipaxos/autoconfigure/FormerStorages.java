@@ -177,7 +177,7 @@ final class FormerStorages {
 	}
 
 	private ClusterMode mode() {
-		return this.formation.mode();
+		return this.beans.getBean(ClusterMode.class);
 	}
 
 }

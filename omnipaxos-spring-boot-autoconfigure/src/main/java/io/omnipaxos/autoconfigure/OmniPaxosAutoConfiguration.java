@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
@@ -111,7 +112,7 @@ public final class OmniPaxosAutoConfiguration {
 			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<EntryType<?>> logs,
 			ObjectProvider<StateType<?>> states, ObjectProvider<NodeListener> listeners,
 			OmniPaxosListenerProperties following, OmniPaxosRequestProperties requests, ListableBeanFactory beans,
-			Environment environment, ClusterFormation formation) {
+			Environment environment, ClusterMode mode, ClusterFormation formation) {
 		List<NodeId> peers = config.cluster().peersOf(config.server().pid());
 		if (!peers.isEmpty() && transport.getIfAvailable() == null) {
 			throw new MissingTransportException(peers);
@@ -139,7 +140,7 @@ public final class OmniPaxosAutoConfiguration {
 		listeners.orderedStream().forEach(builder::listener);
 		formation.customize(builder);
 		OmniPaxosNode node = builder.build();
-		new DataReport(formation, logStorage).starting(node, properties.storage().type() == Type.MEMORY);
+		new DataReport(mode, formation, logStorage).starting(node, properties.storage().type() == Type.MEMORY);
 		return node;
 	}
 
@@ -159,8 +160,9 @@ public final class OmniPaxosAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	OmniPaxosLifecycle omniPaxosLifecycle(OmniPaxosNode node, ObjectProvider<StorageFactory> storage,
-			OmniPaxosProperties properties, ConfigurableApplicationContext context, ClusterFormation formation) {
-		Runnable warnIfLast = () -> storage.ifUnique((used) -> new DataReport(formation, used).stopping(node));
+			OmniPaxosProperties properties, ConfigurableApplicationContext context, ClusterMode mode,
+			ClusterFormation formation) {
+		Runnable warnIfLast = () -> storage.ifUnique((used) -> new DataReport(mode, formation, used).stopping(node));
 		return new OmniPaxosLifecycle(node, formation, properties.shutdown().handOverTimeout(), context::isClosed,
 				warnIfLast);
 	}

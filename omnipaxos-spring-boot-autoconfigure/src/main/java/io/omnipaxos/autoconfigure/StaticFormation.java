@@ -7,7 +7,6 @@ import java.util.function.Function;
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
@@ -40,11 +39,6 @@ final class StaticFormation implements ClusterFormation {
 		this.properties = properties;
 		this.environment = environment;
 		this.beans = beans;
-	}
-
-	@Override
-	public ClusterMode mode() {
-		return ClusterMode.STATIC;
 	}
 
 	@Override

@@ -13,6 +13,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ApplicationName.Origin;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.directory.DirectoryFormation;
 import io.omnipaxos.autoconfigure.internal.directory.SharedDirectory;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;
@@ -222,7 +223,7 @@ class FormerStoragesTests {
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
 		assertThatItIsRefused(
-				this.release.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+				in(shared)
 					.withUserConfiguration(StorageOfTheFormation.class),
 				"the database of the data source 'dataSource'");
 	}
@@ -233,7 +234,7 @@ class FormerStoragesTests {
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
 		DirectoryFormation refused = DirectoryFormation.in(shared, "shop", 1 << 20);
-		this.release.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+		in(shared)
 			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class)
 			.run((follower) -> {
 				CompletableFuture<?> write = follower.getBean(OneLog.class).log.append("word");
@@ -248,8 +249,7 @@ class FormerStoragesTests {
 	void aFollowerOfAWriterThatHasStartedTakesOverWithoutASearch() {
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
-		ApplicationContextRunner instance = this.release
-			.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20))
+		ApplicationContextRunner instance = in(shared)
 			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class);
 		instance.run((writer) -> instance.run((follower) -> {
 			// A search would find these logs, and stop the follower.
@@ -275,7 +275,12 @@ class FormerStoragesTests {
 		assertThat(output).contains("Can't check whether the database of 'spring.datasource.url' has logs");
 	}
 
-	private ApplicationContextRunner inFiles() {
+	private ApplicationContextRunner in(SharedDirectory shared) {
+return this.release.withBean(ClusterMode.class.getName(), ClusterMode.class, () -> ClusterMode.DIRECTORY)
+.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20));
+}
+
+private ApplicationContextRunner inFiles() {
 		return withDirectory("file", this.directory.resolve("files")).withPropertyValues("omnipaxos.storage.type=file");
 	}
 

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.autoconfigure.http.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -48,11 +47,6 @@ final class NetworkFormation implements ClusterFormation {
 		this.discovery = discovery;
 		this.properties = properties;
 		this.voteTimeout = voteTimeout;
-	}
-
-	@Override
-	public ClusterMode mode() {
-		return ClusterMode.NETWORK;
 	}
 
 	@Override

@@ -42,14 +42,14 @@ public final class OmniPaxosDiscoveryAutoConfiguration {
 	/** One bean for both modes, as a build ahead of time can't tell them apart. */
 	@Bean
 	LocalFormation omniPaxosFormation(OmniPaxosProperties properties, ConfigurableEnvironment environment,
-			ListableBeanFactory beans, Surroundings surroundings) {
+			ListableBeanFactory beans, Surroundings surroundings, ClusterMode mode) {
 		// The settings of a test are for the instances that run elsewhere.
 		if (surroundings != Surroundings.TEST) {
 			new DirectorySettings(properties, environment, beans).check(surroundings);
 		}
 		ApplicationName name = ApplicationName.of(properties.cluster().name(), environment, beans);
 		long maxBytes = properties.storage().memory().maxBytes();
-		if (ClusterMode.askedFor(environment, surroundings) == ClusterMode.TEST) {
+		if (mode == ClusterMode.TEST) {
 			return new TestFormation(name.cluster(), MemoryStorages.create(maxBytes));
 		}
 		SharedDirectory directory = SharedDirectory.of(ApplicationName.DIRECTORIES, name, properties.cluster().name());

@@ -2,7 +2,6 @@ package io.omnipaxos.autoconfigure.discovery;
 
 import java.util.function.Function;
 
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.LocalFormation;
 import io.omnipaxos.core.Limits;
@@ -21,11 +20,6 @@ import io.omnipaxos.node.Transport;
  * @param storage storage in memory
  */
 record TestFormation(String clusterName, StorageFactory storage) implements LocalFormation {
-
-	@Override
-	public ClusterMode mode() {
-		return ClusterMode.TEST;
-	}
 
 	@Override
 	public OmniPaxosConfig config(Function<NodeId, ServerConfig> servers) {

@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.event;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.lock.OmniPaxosLockAutoConfiguration;
@@ -52,9 +53,10 @@ public final class OmniPaxosProjectionAutoConfiguration {
 	@Bean
 	@ConditionalOnBean({ ClusterFormation.class, StorageFactory.class })
 	EmptyStartGuard omniPaxosEmptyStartGuard(OmniPaxosProjectionProperties properties, OmniPaxosNode node,
-			ProgressWatch watch, ClusterFormation formation, StorageFactory storage, Surroundings surroundings) {
+			ProgressWatch watch, ClusterMode mode, ClusterFormation formation, StorageFactory storage,
+			Surroundings surroundings) {
 		return new EmptyStartGuard(node, watch.health(),
-				Origins.of(formation, storage, surroundings, properties.acceptEmptyStart()));
+				Origins.of(mode, formation, storage, surroundings, properties.acceptEmptyStart()));
 	}
 
 }

@@ -39,17 +39,17 @@ final class Origins {
 	 * logs. An application that only looks like a test still keeps the rows of others.
 	 * @param acceptsEmptyStart the setting, or {@code null} for the default
 	 */
-	static Origin of(ClusterFormation formation, StorageFactory storage, Surroundings surroundings,
+	static Origin of(ClusterMode mode, ClusterFormation formation, StorageFactory storage, Surroundings surroundings,
 			@Nullable Boolean acceptsEmptyStart) {
 		if (acceptsEmptyStart == null && surroundings == Surroundings.TEST) {
 			return Origin.UNCHECKED_TEST;
 		}
-		if (acceptsEmptyStart == null && formation.mode() == ClusterMode.TEST) {
+		if (acceptsEmptyStart == null && mode == ClusterMode.TEST) {
 			return new Origin(() -> Origin.IN_TEST, true, false, false);
 		}
-		boolean inMemory = OWN_STORAGE.contains(formation.mode())
+		boolean inMemory = OWN_STORAGE.contains(mode)
 				&& storage.storageId().startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
-		boolean inDatabase = formation.mode() == ClusterMode.DATABASE || storage instanceof JdbcStorageFactory;
+		boolean inDatabase = mode == ClusterMode.DATABASE || storage instanceof JdbcStorageFactory;
 		String where = "started in %s, with its data %s".formatted(Path.of("").toAbsolutePath(),
 				formation.safety(storage).place());
 		return new Origin(SingletonSupplier.of(() -> "on %s, %s".formatted(hostName(), where))::obtain, inMemory,

@@ -20,9 +20,6 @@ import io.omnipaxos.node.OmniPaxosNode;
  */
 public interface ClusterFormation {
 
-	/** Returns the mode. */
-	ClusterMode mode();
-
 	/** Returns the name of the cluster. */
 	String clusterName();
 

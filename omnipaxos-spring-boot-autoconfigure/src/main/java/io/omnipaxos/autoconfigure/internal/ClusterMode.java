@@ -16,7 +16,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * How a node gets its node ID, its voters and its storage. The choice is made here and
- * nowhere else. Each mode has a {@link ClusterFormation}, which does what differs.
+ * nowhere else, and becomes a bean. Each mode has a {@link ClusterFormation}, which does
+ * what differs.
  */
 public enum ClusterMode {
 

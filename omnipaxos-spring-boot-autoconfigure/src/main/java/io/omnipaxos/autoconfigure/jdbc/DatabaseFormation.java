@@ -12,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.core.Limits;
@@ -88,11 +87,6 @@ final class DatabaseFormation implements ClusterFormation, LogDatabase {
 	@Override
 	public int connectionsKeptFrom(DataSource pool) {
 		return this.tables.connectionsKeptFrom(pool);
-	}
-
-	@Override
-	public ClusterMode mode() {
-		return ClusterMode.DATABASE;
 	}
 
 	@Override

@@ -5,7 +5,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.LocalFormation;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
@@ -79,11 +78,6 @@ public final class DirectoryFormation implements LocalFormation {
 			}
 			return new DirectoryFormation(directory, clusterName, self, MemoryStorages.create(maxBytes), null);
 		}
-	}
-
-	@Override
-	public ClusterMode mode() {
-		return ClusterMode.DIRECTORY;
 	}
 
 	@Override

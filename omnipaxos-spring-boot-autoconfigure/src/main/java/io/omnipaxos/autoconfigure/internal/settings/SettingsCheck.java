@@ -3,25 +3,25 @@ package io.omnipaxos.autoconfigure.internal.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
-import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Warns of settings without an effect, and refuses those that a build ahead of time has
- * decided differently. Runs before any bean is created, so that its warnings also explain
- * a start that fails.
+ * decided differently. Makes the mode a bean if no condition has. Runs before any bean is
+ * created, so that its warnings also explain a start that fails.
  */
 public final class SettingsCheck implements BeanFactoryPostProcessor {
 
@@ -30,6 +30,8 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 	private static final String STORAGE = "omniPaxosStorageFactory";
 
 	private static final String STORAGE_TYPE = "omnipaxos.storage.type";
+
+	private static final String MODE = ClusterMode.class.getName();
 
 	private final ConfigurableEnvironment environment;
 
@@ -45,12 +47,18 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 		}
 		// After a build ahead of time, no condition has registered the surroundings.
 		ClusterMode asked = ClusterMode.askedFor(this.environment, Surroundings.of(this.environment, beans));
-		List<ClusterMode> configured = configuredModes(beans);
-		if (AotDetector.useGeneratedArtifacts() && asked != ClusterMode.TEST) {
-			checkBuiltMode(asked, configured, beans);
-			checkBuiltStorage(beans);
+		if (!beans.containsBeanDefinition(Built.class.getName())) {
+			recordChoices(beans);
 		}
-		ClusterMode mode = configured.contains(asked) ? asked : configured.get(0);
+		Built built = beans.getBean(Built.class);
+		if (AotDetector.useGeneratedArtifacts() && asked != ClusterMode.TEST) {
+			checkBuiltMode(asked, built.mode(), beans);
+			checkBuiltStorage(built.storage());
+		}
+		ClusterMode mode = (asked == ClusterMode.TEST && built.mode() == ClusterMode.DIRECTORY) ? asked : built.mode();
+		if (!beans.containsBean(MODE)) {
+			beans.registerSingleton(MODE, mode);
+		}
 		if (asked == ClusterMode.DATABASE && mode == ClusterMode.NETWORK) {
 			logger.warn(
 					"The logs are not in the database, although '{}' is 'database', because the application has a"
@@ -63,12 +71,12 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 					+ " '{}' or 'omnipaxos.server.pid'", mode, ignored, ClusterMode.DISCOVERY);
 		}
 		if (mode == ClusterMode.STATIC || mode == ClusterMode.NETWORK) {
-			warnOfOtherStorages((mode == ClusterMode.NETWORK) ? "memory" : builtStorage(beans), ignored);
+			warnOfOtherStorages((mode == ClusterMode.NETWORK) ? "memory" : built.storage(), ignored);
 		}
 	}
 
 	private void warnOfOtherStorages(String usual, List<String> named) {
-		String type = this.environment.getProperty(STORAGE_TYPE, usual).strip().toLowerCase(Locale.ROOT);
+		String type = storageType(usual);
 		List<String> ignored = new ArrayList<>(IgnoredProperties.besides(type, this.environment));
 		ignored.removeAll(named);
 		// Without a type, the application has its own storage.
@@ -78,41 +86,38 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 		}
 	}
 
-	/** Returns the modes for which the application has beans. */
-	private static List<ClusterMode> configuredModes(ConfigurableListableBeanFactory beans) {
-		return Stream.of(beans.getBeanDefinitionNames())
-			.filter((name) -> name.startsWith("io.omnipaxos.autoconfigure."))
-			.map((name) -> beans.findAnnotationOnBean(name, ConditionalOnClusterMode.class, false))
-			.filter(Objects::nonNull)
-			.map((condition) -> List.of(condition.value()))
-			.findFirst()
-			.orElse(List.of(ClusterMode.STATIC));
+	private String storageType(String usual) {
+		return this.environment.getProperty(STORAGE_TYPE, usual).strip().toLowerCase(Locale.ROOT);
 	}
 
-	private void checkBuiltMode(ClusterMode asked, List<ClusterMode> built, ConfigurableListableBeanFactory beans) {
-		boolean builtStatic = built.contains(ClusterMode.STATIC);
+	/** A build ahead of time keeps the definitions of beans, but no singletons. */
+	private void recordChoices(ConfigurableListableBeanFactory beans) {
+		ClusterMode mode = (beans.getSingleton(MODE) instanceof ClusterMode chosen) ? chosen : ClusterMode.STATIC;
+		String storage = beans.containsBean(STORAGE)
+				? storageType(beans.isTypeMatch(STORAGE, MemoryStorageFactory.class) ? "memory" : "jdbc") : "";
+		BeanDefinitionBuilder built = BeanDefinitionBuilder.rootBeanDefinition(Built.class)
+			.addConstructorArgValue((mode == ClusterMode.TEST) ? ClusterMode.DIRECTORY : mode)
+			.addConstructorArgValue(storage);
+		((BeanDefinitionRegistry) beans).registerBeanDefinition(Built.class.getName(), built.getBeanDefinition());
+	}
+
+	private void checkBuiltMode(ClusterMode asked, ClusterMode built, ConfigurableListableBeanFactory beans) {
+		boolean builtStatic = built == ClusterMode.STATIC;
 		// With a configuration or a discovery of the application, no setting chooses.
 		boolean byBean = builtStatic ? !beans.containsBean("omniPaxosConfig") : asked == ClusterMode.DATABASE
-				&& built.contains(ClusterMode.NETWORK) && !beans.containsBean("omniPaxosDiscovery");
-		if (!built.contains(asked) && !byBean) {
+				&& built == ClusterMode.NETWORK && !beans.containsBean("omniPaxosDiscovery");
+		if (built != asked && !byBean) {
 			boolean byId = asked == ClusterMode.STATIC || (builtStatic && asked == ClusterMode.DIRECTORY);
 			throw builtOtherwise(byId ? "omnipaxos.server.pid" : ClusterMode.DISCOVERY,
-					"cluster mode '%s'".formatted(built.get(0)));
+					"cluster mode '%s'".formatted(built));
 		}
 	}
 
 	/** The logs could be in memory although the settings name a disk. */
-	private void checkBuiltStorage(ConfigurableListableBeanFactory beans) {
-		String built = builtStorage(beans);
-		if (!built.isEmpty() && !built.equalsIgnoreCase(this.environment.getProperty(STORAGE_TYPE, built).strip())) {
+	private void checkBuiltStorage(String built) {
+		if (!built.isEmpty() && !built.equals(storageType(built))) {
 			throw builtOtherwise(STORAGE_TYPE, "the storage '%s'".formatted(built));
 		}
-	}
-
-	/** Returns the type of the storage that is defined as a bean, or an empty text. */
-	private static String builtStorage(ConfigurableListableBeanFactory beans) {
-		Class<?> storage = beans.containsBean(STORAGE) ? beans.getType(STORAGE, false) : null;
-		return (storage != null) ? storage.getSimpleName().replace("StorageFactory", "").toLowerCase(Locale.ROOT) : "";
 	}
 
 	private InvalidConfigurationPropertyValueException builtOtherwise(String property, String choice) {
@@ -120,6 +125,15 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 				("must agree with the build: the application was processed ahead of time, with %s. Set it both for the"
 						+ " AOT processing and at the start, or start without 'spring.aot.enabled'")
 					.formatted(choice));
+	}
+
+	/**
+	 * What the beans were defined for.
+	 *
+	 * @param mode their mode; a test has the beans of the mode {@code directory}
+	 * @param storage type of the storage, or empty if the mode or the application has one
+	 */
+	record Built(ClusterMode mode, String storage) {
 	}
 
 }

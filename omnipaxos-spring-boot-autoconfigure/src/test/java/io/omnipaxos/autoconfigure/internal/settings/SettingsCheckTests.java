@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.discovery.OmniPaxosDiscoveryAutoConfiguration;
-import io.omnipaxos.autoconfigure.discovery.OmniPaxosNetworkAutoConfiguration;
-import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDatabaseAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -63,13 +62,12 @@ class SettingsCheckTests {
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("ignored in cluster mode 'static': [omnipaxos.cluster.voters].");
 
-		check(OmniPaxosDiscoveryAutoConfiguration.class, "omnipaxos.cluster.discovery=directory",
-				"omnipaxos.transport.secret=hidden");
+		check(ClusterMode.DIRECTORY, "omnipaxos.cluster.discovery=directory", "omnipaxos.transport.secret=hidden");
 		assertThat(output).contains("ignored in cluster mode 'directory': [omnipaxos.transport].")
 			.doesNotContain("hidden");
 
-		check(OmniPaxosDatabaseAutoConfiguration.class, "omnipaxos.cluster.discovery=database",
-				"omnipaxos.storage.file.path=log", "omnipaxos.storage.jdbc.initialize-schema=always");
+		check(ClusterMode.DATABASE, "omnipaxos.cluster.discovery=database", "omnipaxos.storage.file.path=log",
+				"omnipaxos.storage.jdbc.initialize-schema=always");
 		assertThat(output).contains("ignored in cluster mode 'database': [omnipaxos.storage.file].");
 	}
 
@@ -83,7 +81,7 @@ class SettingsCheckTests {
 			server.pid=1 storage.type=jdbc storage.file.path=a                      | jdbc   | file
 			""")
 	void settingsOfAnotherStorageAreNamed(String settings, String used, String ignored, CapturedOutput output) {
-		check(settings.contains("dns:") ? OmniPaxosNetworkAutoConfiguration.class : OmniPaxosAutoConfiguration.class,
+		check(settings.contains("dns:") ? ClusterMode.NETWORK : ClusterMode.STATIC,
 				Stream.of(settings.split(" ")).map("omnipaxos."::concat).toArray(String[]::new));
 
 		assertThat(output).contains(
@@ -103,7 +101,7 @@ class SettingsCheckTests {
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("is ignored, because this node has a number in 'omnipaxos.config-file'");
 
-		check(OmniPaxosNetworkAutoConfiguration.class, "omnipaxos.cluster.discovery=database");
+		check(ClusterMode.NETWORK, "omnipaxos.cluster.discovery=database");
 		assertThat(output).contains("not in the database", "a bean of type Discovery");
 	}
 
@@ -118,14 +116,14 @@ class SettingsCheckTests {
 	void aBuildAheadOfTimeFixesTheModeAndTheStorage() {
 		SpringProperties.setFlag(AotDetector.AOT_ENABLED);
 		assertRefused("omnipaxos.cluster.discovery", "cluster mode 'directory'",
-				() -> check(OmniPaxosDiscoveryAutoConfiguration.class, "omnipaxos.cluster.discovery=dns:app"));
+				() -> check(ClusterMode.DIRECTORY, "omnipaxos.cluster.discovery=dns:app"));
 		assertRefused("omnipaxos.server.pid", "cluster mode 'network'",
-				() -> check(OmniPaxosNetworkAutoConfiguration.class, "omnipaxos.server.pid=1"));
+				() -> check(ClusterMode.NETWORK, "omnipaxos.server.pid=1"));
 		assertRefused("omnipaxos.cluster.discovery", "cluster mode 'static'",
-				() -> check(OmniPaxosAutoConfiguration.class, "omnipaxos.cluster.discovery=dns:app"));
+				() -> check(ClusterMode.STATIC, "omnipaxos.cluster.discovery=dns:app"));
 		assertRefused("omnipaxos.storage.type", "the storage 'memory'",
-				() -> check(OmniPaxosAutoConfiguration.class, "omnipaxos.server.pid=1", "omnipaxos.storage.type=file"));
-		check(OmniPaxosAutoConfiguration.class, "omnipaxos.server.pid=1", "omnipaxos.storage.type=memory");
+				() -> check(ClusterMode.STATIC, "omnipaxos.server.pid=1", "omnipaxos.storage.type=file"));
+		check(ClusterMode.STATIC, "omnipaxos.server.pid=1", "omnipaxos.storage.type=memory");
 	}
 
 	private static void assertRefused(String property, String built, ThrowingCallable start) {
@@ -136,13 +134,16 @@ class SettingsCheckTests {
 	}
 
 	/** Checks settings outside of the test, for the beans that a build has defined. */
-	private static void check(Class<?> configuration, String... settings) {
+	private static void check(ClusterMode built, String... settings) {
 		MockEnvironment environment = new MockEnvironment();
 		TestPropertyValues.of(settings).applyTo(environment);
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-		beans.registerBeanDefinition(configuration.getName(), new RootBeanDefinition(configuration));
+		beans.registerSingleton(ClusterMode.class.getName(), built);
 		beans.registerBeanDefinition("omniPaxosConfig", new RootBeanDefinition(OmniPaxosConfig.class));
 		beans.registerBeanDefinition("omniPaxosStorageFactory", new RootBeanDefinition(MemoryStorageFactory.class));
+		new SettingsCheck(new MockEnvironment()).postProcessBeanFactory(beans);
+		// Only the definitions outlast the build.
+		beans.destroySingletons();
 		CompletableFuture
 			.runAsync(() -> new SettingsCheck(environment).postProcessBeanFactory(beans),
 					(task) -> new Thread(task).start())
