@@ -107,7 +107,7 @@ record Autopilot(ClusterView view, VoterRules rules) {
 	private List<String> uncopied(ClusterConfig next) {
 		List<NodeId> inMemory = this.view.voters().stream().filter((one) -> !this.view.disks().contains(one)).toList();
 		Stream<String> offered = this.view.answersOf(inMemory)
-			.flatMap((one) -> one.stored().stream().filter(one::offers));
+			.flatMap((one) -> one.stored().stream().filter(one.presence().offered()::contains));
 		return offered.filter((log) -> !this.view.holds(next.nodes(), log)).distinct().toList();
 	}
 

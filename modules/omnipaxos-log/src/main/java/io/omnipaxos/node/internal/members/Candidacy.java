@@ -40,8 +40,8 @@ record Candidacy(ClusterView view, int wanted, Duration elapsed, boolean patient
 
 	/** A voter that has only been out of reach for a moment may still reconnect. */
 	private static boolean isGone(ClusterView view, NodeId node) {
-		return !view.reaches(node)
-				&& (!view.voters().contains(node) || view.says(view.self(), (own) -> own.misses(node, RECONNECTION)));
+		return !view.reaches(node) && (!view.voters().contains(node)
+				|| view.says(view.self(), (own) -> own.presence().misses(node, RECONNECTION)));
 	}
 
 	/** Returns the logs with entries in memory that no node that stays has saved. */
@@ -95,7 +95,7 @@ record Candidacy(ClusterView view, int wanted, Duration elapsed, boolean patient
 		List<NodeId> voters = this.view.voters();
 		List<NodeId> disks = voters.stream().filter(this.view.disks()::contains).toList();
 		Predicate<NodeId> able = (node) -> voters.contains(node) || (this.view.disks().contains(node)
-				&& this.view.says(node, (answer) -> answer.isCandidate() && !answer.starts()));
+				&& this.view.says(node, (answer) -> answer.isCandidate() && !answer.standing().starts()));
 		List<NodeId> staying = staying().stream().filter(able.and(this.view::reaches)).toList();
 		boolean surplus = disks.size() > this.wanted;
 		return disks.contains(this.view.self()) && ((!surplus && voters.containsAll(staying))
@@ -130,7 +130,7 @@ record Candidacy(ClusterView view, int wanted, Duration elapsed, boolean patient
 		NodeId leader = this.view.first().status().leader();
 		return !this.view.voters().contains(this.view.self())
 				&& (leader == null || this.view.answers().containsKey(leader))
-				&& this.view.saying((answer) -> answer.changes() || isElsewhere(answer)).isEmpty()
+				&& this.view.saying((answer) -> answer.presence().changes() || isElsewhere(answer)).isEmpty()
 				&& this.view.logs().stream().allMatch(this::isHandedOver);
 	}
 

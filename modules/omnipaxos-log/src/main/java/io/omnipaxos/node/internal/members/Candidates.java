@@ -50,7 +50,7 @@ record Candidates(ClusterView view, Duration replaceAfter) {
 			Set<String> stranded = answer.stored();
 			shared.forEach(stranded::remove);
 			int logs = (int) inUse.stream().filter(answer::knows).count();
-			return new Candidate(node, state(node, answer), disk, logs, stranded, answer.machine());
+			return new Candidate(node, state(node, answer), disk, logs, stranded, answer.standing().machine());
 		}).toList();
 	}
 
@@ -65,12 +65,14 @@ record Candidates(ClusterView view, Duration replaceAfter) {
 		if (!this.view.reaches(node) || shared.isEmpty() || !shared.stream().allMatch(answer::has)) {
 			return State.BEHIND;
 		}
-		return answer.starts() ? State.STARTING : State.READY;
+		return answer.standing().starts() ? State.STARTING : State.READY;
 	}
 
 	private boolean isAway(NodeId node) {
 		List<NodeId> voters = this.view.voters();
-		long missing = this.view.answersOf(voters).filter((answer) -> answer.misses(node, this.replaceAfter)).count();
+		long missing = this.view.answersOf(voters)
+			.filter((one) -> one.presence().misses(node, this.replaceAfter))
+			.count();
 		return 2 * missing > voters.size() || (voters.contains(node) && isSucceeded(node));
 	}
 

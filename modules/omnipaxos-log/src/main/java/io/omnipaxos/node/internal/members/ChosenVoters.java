@@ -79,7 +79,7 @@ public final class ChosenVoters {
 		this.operated = operated;
 		this.context = context;
 		this.wish = new AtomicReference<>(new Wish(rules.deferred(), false, null));
-		context.survey().attend(this::presence, this::standing, () -> this.dueNanos = System.nanoTime());
+		context.survey().attend(this::complete, () -> this.dueNanos = System.nanoTime());
 	}
 
 	/** Lets this node get a vote, and cancels a hand-over. */
@@ -128,9 +128,10 @@ public final class ChosenVoters {
 		return Objects.requireNonNull(this.wish.get());
 	}
 
-	private Standing standing() {
+	private NodeReport complete(NodeReport own) {
 		KnownLogs known = this.context.known();
-		return new Standing(wish().starts(), this.rules.machine(), known.dropped(), known.told());
+		return new NodeReport(own.canChange(), own.storageId(), own.logs(), presence(),
+				new Standing(wish().starts(), this.rules.machine(), known.dropped(), known.told()));
 	}
 
 	private @Nullable Presence presence() {

@@ -1,14 +1,12 @@
 package io.omnipaxos.node.internal.members;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.wire.ForeignText;
@@ -35,9 +33,7 @@ final class ClusterStart {
 	/** Nodes that are started together are not ready at the same moment. */
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-	private final Collection<Replica> replicas;
-
-	private final Transport transport;
+	private final ChangeContext context;
 
 	private volatile boolean isNew;
 
@@ -48,18 +44,12 @@ final class ClusterStart {
 
 	private final Repetitions repetitions = new Repetitions();
 
-	/**
-	 * Looks whether the cluster may be new, and has its logs wait then.
-	 * @param replicas logs of the node, before their first tick
-	 * @param transport tells why a node is not reached
-	 * @param automatic whether nodes found clusters automatically
-	 */
-	ClusterStart(Collection<Replica> replicas, Transport transport, boolean automatic) {
-		this.replicas = replicas;
-		this.transport = transport;
-		this.isNew = !automatic && isUntouched();
+	/** Has the logs wait if the cluster may be new. Called before their first tick. */
+	ClusterStart(ChangeContext context) {
+		this.context = context;
+		this.isNew = !context.automatic() && isUntouched();
 		if (this.isNew) {
-			replicas.forEach((replica) -> replica.command((core) -> core.beginWithAll(true)));
+			context.replicas().forEach((replica) -> replica.command((core) -> core.beginWithAll(true)));
 		}
 	}
 
@@ -76,7 +66,7 @@ final class ClusterStart {
 	}
 
 	private boolean isUntouched() {
-		return this.replicas.stream().allMatch(NodeReport.LogReport::isUntouched);
+		return this.context.replicas().stream().allMatch(NodeReport.LogReport::isUntouched);
 	}
 
 	/** Checks the nodes and starts the logs. Called by one thread at a time. */
@@ -93,15 +83,15 @@ final class ClusterStart {
 		}
 		else if (now - this.untouchedNanos >= PATIENCE.toNanos()) {
 			this.isNew = false;
-			this.replicas.forEach((replica) -> replica.command((core) -> core.beginWithAll(false)));
-			this.replicas.forEach((replica) -> replica.abstention().watchBeginning(false));
+			this.context.replicas().forEach((replica) -> replica.command((core) -> core.beginWithAll(false)));
+			this.context.replicas().forEach((replica) -> replica.abstention().watchBeginning(false));
 		}
 	}
 
 	/** Logs once a minute which nodes the cluster waits for. */
 	private void warn() {
 		TreeSet<NodeId> missing = new TreeSet<>();
-		this.replicas.forEach((replica) -> missing.addAll(awaited(replica)));
+		this.context.replicas().forEach((replica) -> missing.addAll(awaited(replica)));
 		for (NodeId node : missing) {
 			if (this.repetitions.isDue(node, "missing")) {
 				logger.warn(
@@ -114,7 +104,7 @@ final class ClusterStart {
 	}
 
 	private String reason(NodeId node) {
-		PeerConnection connection = this.transport.connections().get(node);
+		PeerConnection connection = this.context.transport().connections().get(node);
 		return (connection != null) ? ForeignText.of(connection.detail()) : "not connected";
 	}
 

@@ -13,6 +13,7 @@ import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.Transport.PeerConnection;
+import io.omnipaxos.node.internal.members.NodeReport.Standing;
 import io.omnipaxos.node.internal.members.Survey.Answer;
 
 /**
@@ -123,7 +124,7 @@ record ClusterView(NodeId self, List<LogView> logs, LogView first, Map<String, I
 	 * exists. Answers from before its beginning don't say so.
 	 */
 	boolean isMissing(String log) {
-		long knowing = answersOf(voters()).filter((answer) -> KnownLogs.exists(log, answer.known())).count();
+		long knowing = answersOf(voters()).filter((answer) -> KnownLogs.exists(log, answer.standing().known())).count();
 		return knowing >= present().prepareQuorum() && isNew(log) && !isStored(log);
 	}
 
@@ -139,10 +140,10 @@ record ClusterView(NodeId self, List<LogView> logs, LogView first, Map<String, I
 
 	/** Returns whether most of those nodes that have answered know which logs exist. */
 	boolean areLogsKnownTo(Collection<NodeId> nodes) {
-		List<Map<String, Integer>> all = answersOf(nodes).filter(Answer::isCandidate).map(Answer::known).toList();
-		Predicate<Map<String, Integer>> knows = (counts) -> this.known.entrySet()
+		List<Standing> all = answersOf(nodes).filter(Answer::isCandidate).map(Answer::standing).toList();
+		Predicate<Standing> knows = (node) -> this.known.entrySet()
 			.stream()
-			.allMatch((log) -> counts.getOrDefault(log.getKey(), 0) >= log.getValue());
+			.allMatch((log) -> node.known().getOrDefault(log.getKey(), 0) >= log.getValue());
 		return all.isEmpty() || 2 * all.stream().filter(knows).count() > all.size();
 	}
 

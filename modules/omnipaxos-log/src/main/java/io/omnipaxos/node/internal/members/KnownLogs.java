@@ -105,7 +105,7 @@ final class KnownLogs {
 
 	/** A node reports a log that has begun before it has stored its count. */
 	void learn(Answer answer) {
-		learn(answer.known());
+		learn(answer.standing().known());
 		answer.logs((log) -> !log.untouched()).forEach(this::presume);
 	}
 

@@ -102,15 +102,15 @@ public final class MemberChanges {
 				transport, transportPeers, remembered, survey, known, new AtomicReference<>());
 		this.laterLogs = new LaterLogs(this.context);
 		this.addedLogs = new AddedLogs(this.context, lastChange);
-		this.clusterStart = new ClusterStart(replicas.values(), transport, rules != null);
+		this.clusterStart = new ClusterStart(this.context);
 		boolean inMemory = storageId.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX);
 		boolean fixedIds = rules == null && fixedVoters == null;
 		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
 		String disk = (inMemory || storageId.isEmpty() || fixedVoters != null) ? null : storageId;
 		this.olderCopies = new OlderCopies(disk, exchange, mayRemember, this.forgottenVotes, this.lostWrites,
 				this.context);
-		this.names = (rules != null && disk != null && !replicas.isEmpty())
-				? new VoterNames(storage, transport, this.context) : null;
+		this.names = (rules != null && disk != null && !replicas.isEmpty()) ? new VoterNames(storage, this.context)
+				: null;
 		this.chosen = (rules != null && !replicas.isEmpty()) ? new ChosenVoters(rules, this::isAtWork, this.context)
 				: null;
 	}

@@ -50,6 +50,8 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 */
 	record Standing(boolean starts, @Nullable String machine, Set<String> dropped, Map<String, Integer> known) {
 
+		static final Standing NONE = new Standing(false, null, Set.of(), Map.of());
+
 		Standing {
 			dropped = Set.copyOf(dropped);
 			known = Map.copyOf(known);
@@ -67,6 +69,8 @@ record NodeReport(boolean canChange, String storageId, Map<String, LogReport> lo
 	 * @param offered logs for whose successor the node is willing to wait while it stops
 	 */
 	record Presence(boolean stops, boolean changes, Map<Long, Long> missed, Set<String> offered) {
+
+		static final Presence NONE = new Presence(false, false, Map.of(), Set.of());
 
 		Presence {
 			missed = Map.copyOf(missed);

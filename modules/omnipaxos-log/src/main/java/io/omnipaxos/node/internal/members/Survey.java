@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,9 +65,7 @@ final class Survey {
 
 	private volatile boolean invited;
 
-	private volatile Supplier<@Nullable Presence> presence = () -> null;
-
-	private volatile Supplier<@Nullable Standing> standing = () -> null;
+	private volatile UnaryOperator<NodeReport> attendance = UnaryOperator.identity();
 
 	private volatile Runnable whenOneStops = () -> {
 	};
@@ -108,14 +107,12 @@ final class Survey {
 
 	/**
 	 * Says which nodes are there, from now on.
-	 * @param there returns what this node knows about them
-	 * @param own returns how suitable this node is as a voter
+	 * @param attendance adds its {@link Presence} and {@link Standing} to its report
 	 * @param stopping called whenever another node says that it is stopping
 	 */
-	void attend(Supplier<@Nullable Presence> there, Supplier<@Nullable Standing> own, Runnable stopping) {
-		this.standing = own;
+	void attend(UnaryOperator<NodeReport> attendance, Runnable stopping) {
 		this.whenOneStops = stopping;
-		this.presence = there;
+		this.attendance = attendance;
 	}
 
 	/** Earlier answers of this node are outdated. */
@@ -137,7 +134,7 @@ final class Survey {
 			this.lastChange.begins()
 				.forEach((begun) -> logs.computeIfPresent(begun, (name, report) -> report.touched()));
 		}
-		return new NodeReport(this.canChange, this.storageId, logs, this.presence.get(), this.standing.get());
+		return this.attendance.apply(new NodeReport(this.canChange, this.storageId, logs, null, null));
 	}
 
 	/**
@@ -158,18 +155,17 @@ final class Survey {
 	/** Asks nodes for their reports, unless they were asked a moment ago. */
 	void ask(Collection<NodeId> nodes) {
 		long now = System.nanoTime();
-		Presence own = this.presence.get();
-		Question question = new Question(this.introduced, (own != null && own.stops()) ? report() : null,
-				this.known.told());
 		for (NodeId node : nodes) {
 			Asked before = this.asked.get(node);
 			if (!node.equals(this.self) && (before == null || now - before.dueNanos() >= 0)) {
-				ask(node, question, (before != null) ? before : Asked.NEVER, now);
+				ask(node, (before != null) ? before : Asked.NEVER, now);
 			}
 		}
 	}
 
-	private void ask(NodeId node, Question question, Asked before, long now) {
+	private void ask(NodeId node, Asked before, long now) {
+		Answer own = new Answer(report(), Map.of());
+		Question question = new Question(this.introduced, own.stops() ? own.report() : null, this.known.told());
 		Map<String, Long> lengths = lengths();
 		// No second question before the answer or the timeout.
 		Asked waiting = before.waiting(now + 2 * PATIENCE.toNanos());
@@ -288,9 +284,12 @@ final class Survey {
 			return reports(log, (found) -> !found.untouched());
 		}
 
-		Map<String, Integer> known() {
-			Standing standing = this.report.standing();
-			return (standing != null) ? standing.known() : Map.of();
+		Standing standing() {
+			return Objects.requireNonNullElse(this.report.standing(), Standing.NONE);
+		}
+
+		Presence presence() {
+			return Objects.requireNonNullElse(this.report.presence(), Presence.NONE);
 		}
 
 		/** Returns whether the release of the node has a log, in whatever state. */
@@ -303,44 +302,14 @@ final class Survey {
 			return this.report.standing() != null;
 		}
 
-		/** Returns whether the application of the node is still starting. */
-		boolean starts() {
-			Standing standing = this.report.standing();
-			return standing != null && standing.starts();
-		}
-
-		@Nullable String machine() {
-			Standing standing = this.report.standing();
-			return (standing != null) ? standing.machine() : null;
-		}
-
 		/** Returns whether the node is stopping. */
 		boolean stops() {
-			Presence presence = this.report.presence();
-			return presence != null && presence.stops();
+			return presence().stops();
 		}
 
 		/** Returns whether the node stays, can get a vote, and its release has a log. */
 		boolean needs(String log) {
 			return isCandidate() && !stops() && knows(log);
-		}
-
-		/** Returns whether the node stops, and waits for a copy of a log. */
-		boolean offers(String log) {
-			Presence presence = this.report.presence();
-			return presence != null && presence.offered().contains(log);
-		}
-
-		/** Returns whether the node is changing the members. */
-		boolean changes() {
-			Presence presence = this.report.presence();
-			return presence != null && presence.changes();
-		}
-
-		/** Returns whether the node could not reach another one for a time. */
-		boolean misses(NodeId other, Duration time) {
-			Presence presence = this.report.presence();
-			return presence != null && presence.misses(other, time);
 		}
 
 		/** Returns whether the node has any data of a log. */
@@ -352,8 +321,7 @@ final class Survey {
 		 * Returns the logs of which the node has data, also if its release lacks them.
 		 */
 		Set<String> stored() {
-			Standing standing = this.report.standing();
-			Set<String> logs = new HashSet<>((standing != null) ? standing.dropped() : Set.of());
+			Set<String> logs = new HashSet<>(standing().dropped());
 			this.report.logs().keySet().stream().filter(this::holds).forEach(logs::add);
 			return logs;
 		}

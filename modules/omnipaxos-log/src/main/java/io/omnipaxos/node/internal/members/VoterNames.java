@@ -11,7 +11,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.wire.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +35,6 @@ final class VoterNames {
 
 	private final PeerStorageIds stored;
 
-	private final Transport transport;
-
 	private final ChangeContext context;
 
 	private final Map<NodeId, String> names = new ConcurrentHashMap<>();
@@ -48,9 +45,8 @@ final class VoterNames {
 
 	private long majorityNanos = this.dueNanos;
 
-	VoterNames(StorageFactory storage, Transport transport, ChangeContext context) {
+	VoterNames(StorageFactory storage, ChangeContext context) {
 		this.stored = storage.peersIn(TABLE);
-		this.transport = transport;
 		this.context = context;
 	}
 
@@ -81,7 +77,7 @@ final class VoterNames {
 	}
 
 	private void remember(NodeId node) {
-		String name = this.transport.names().get(node);
+		String name = this.context.transport().names().get(node);
 		try {
 			String before = this.names.computeIfAbsent(node, (one) -> this.stored.peerStorageId(one).orElse(null));
 			if (name != null && !name.equals(before) && STORABLE.matcher(name).matches()) {
