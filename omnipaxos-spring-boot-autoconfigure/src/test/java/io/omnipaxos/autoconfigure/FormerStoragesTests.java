@@ -222,9 +222,7 @@ class FormerStoragesTests {
 		appendOne(this.release);
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
-		assertThatItIsRefused(
-				in(shared)
-					.withUserConfiguration(StorageOfTheFormation.class),
+		assertThatItIsRefused(in(shared).withUserConfiguration(StorageOfTheFormation.class),
 				"the database of the data source 'dataSource'");
 	}
 
@@ -234,13 +232,11 @@ class FormerStoragesTests {
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
 		DirectoryFormation refused = DirectoryFormation.in(shared, "shop", 1 << 20);
-		in(shared)
-			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class)
-			.run((follower) -> {
-				CompletableFuture<?> write = follower.getBean(OneLog.class).log.append("word");
-				refused.close();
-				assertThat(write).failsWithin(OneLog.PATIENCE).withThrowableOfType(ExecutionException.class);
-			});
+		in(shared).withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class).run((follower) -> {
+			CompletableFuture<?> write = follower.getBean(OneLog.class).log.append("word");
+			refused.close();
+			assertThat(write).failsWithin(OneLog.PATIENCE).withThrowableOfType(ExecutionException.class);
+		});
 		assertThat(output).contains("can't take over the log", "are in the database of the data source 'dataSource'");
 	}
 
@@ -249,8 +245,8 @@ class FormerStoragesTests {
 	void aFollowerOfAWriterThatHasStartedTakesOverWithoutASearch() {
 		SharedDirectory shared = SharedDirectory.of(this.directory, new ApplicationName("shop", "shop", Origin.NAME),
 				"omnipaxos");
-		ApplicationContextRunner instance = in(shared)
-			.withUserConfiguration(StorageOfTheFormation.class, TransportOfTheFormation.class);
+		ApplicationContextRunner instance = in(shared).withUserConfiguration(StorageOfTheFormation.class,
+				TransportOfTheFormation.class);
 		instance.run((writer) -> instance.run((follower) -> {
 			// A search would find these logs, and stop the follower.
 			appendOne(this.release);
@@ -276,11 +272,11 @@ class FormerStoragesTests {
 	}
 
 	private ApplicationContextRunner in(SharedDirectory shared) {
-return this.release.withBean(ClusterMode.class.getName(), ClusterMode.class, () -> ClusterMode.DIRECTORY)
-.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20));
-}
+		return this.release.withBean(ClusterMode.class.getName(), ClusterMode.class, () -> ClusterMode.DIRECTORY)
+			.withBean(DirectoryFormation.class, () -> DirectoryFormation.in(shared, "shop", 1 << 20));
+	}
 
-private ApplicationContextRunner inFiles() {
+	private ApplicationContextRunner inFiles() {
 		return withDirectory("file", this.directory.resolve("files")).withPropertyValues("omnipaxos.storage.type=file");
 	}
 

@@ -96,7 +96,7 @@ public class DurableWorkEndpoint {
 	 * @param id id of the only one to return, or {@code null}
 	 */
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> works(@Nullable String id) {
-		return read((work) -> new Works(await(work.count()),
+		return answerWith((work) -> new Works(await(work.count()),
 				(id != null) ? byState(await(work.status(id)).stream().toList()) : overview(work)));
 	}
 
@@ -113,7 +113,7 @@ public class DurableWorkEndpoint {
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
 			@Nullable String after, @Nullable Integer limit) {
 		if (id != null) {
-			return read((work) -> one(work, id));
+			return answerWith((work) -> one(work, id));
 		}
 		if (Stream.of(state, method, prefix, step, after, limit).allMatch(Objects::isNull)) {
 			return works(null);
@@ -122,7 +122,7 @@ public class DurableWorkEndpoint {
 		if (most < 1 || most > MAX_PAGE) {
 			return invalid("The 'limit' must be 1 to %s".formatted(MAX_PAGE));
 		}
-		return read((work) -> {
+		return answerWith((work) -> {
 			List<WorkStatus> found = await(work.list(filter(state, method, prefix, step), after, most + 1));
 			return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
 					(found.size() > most) ? found.get(most - 1).id() : null);
@@ -133,7 +133,8 @@ public class DurableWorkEndpoint {
 		return ((Inspection.Source) work).inspection();
 	}
 
-	@Nullable WebEndpointResponse<? extends OperationResponseBody> read(Function<DurableWork, OperationResponseBody> query) {
+	@Nullable WebEndpointResponse<? extends OperationResponseBody> answerWith(
+			Function<DurableWork, OperationResponseBody> query) {
 		DurableWork work = this.methods.work();
 		if (work == null) {
 			return null;

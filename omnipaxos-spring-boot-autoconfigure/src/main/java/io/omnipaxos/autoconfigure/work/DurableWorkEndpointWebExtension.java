@@ -46,15 +46,17 @@ class DurableWorkEndpointWebExtension {
 
 	/**
 	 * Returns what {@link DurableWorkEndpoint#find} does, or another view.
-	 * @param view {@code causes} for the failures by their causes, {@code schedules}, or
-	 * {@code latest} for the workflows in the order of their starts, the latest first
-	 * @param cause key of one of those causes, which implies the view {@code latest}
+	 * @param view {@code "causes"} for the failures by their causes, {@code "schedules"},
+	 * or {@code "latest"} for the workflows in the order of their starts, the latest
+	 * first
+	 * @param cause key of one of those causes, which implies the view {@code "latest"}
 	 * @param offset how many workflows of that view to skip
 	 */
 	@ReadOperation
-	@Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id, @Nullable String state,
-			@Nullable String method, @Nullable String prefix, @Nullable String step, @Nullable String after,
-			@Nullable String limit, @Nullable String view, @Nullable String cause, @Nullable String offset) {
+	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String after, @Nullable String limit, @Nullable String view, @Nullable String cause,
+			@Nullable String offset) {
 		try {
 			State known = WorkParameters.state(state);
 			Integer size = (id == null) ? WorkParameters.number("limit", limit, 1, MAX_PAGE) : null;
@@ -66,12 +68,13 @@ class DurableWorkEndpointWebExtension {
 			int most = Objects.requireNonNullElse(size, SHOWN);
 			return switch (Objects.requireNonNullElse(view, "latest")) {
 				case "causes" -> !selection.equals(Selection.ALL) ? invalid("The view 'causes' takes no filter")
-						: this.endpoint.read((work) -> new Causes(await(work.count()),
+						: this.endpoint.answerWith((work) -> new Causes(await(work.count()),
 								await(inspection(work).causes(most)), await(inspection(work).ends())));
 				case "latest" ->
 					(after != null) ? invalid("The view 'latest' takes an 'offset', and no 'after'") : this.endpoint
-						.read((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
-				case "schedules" -> this.endpoint.read((work) -> new Schedules(await(inspection(work).schedules())));
+						.answerWith((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
+				case "schedules" ->
+					this.endpoint.answerWith((work) -> new Schedules(await(inspection(work).schedules())));
 				default -> invalid("The 'view' must be 'causes', 'schedules' or 'latest'");
 			};
 		}
@@ -85,9 +88,10 @@ class DurableWorkEndpointWebExtension {
 	 * @param cause selects the workflows that fail with the cause of this key
 	 */
 	@WriteOperation
-	@Nullable WebEndpointResponse<OperationAnswer> change(@Nullable String operation, @Nullable String id, @Nullable String name,
-			@Nullable Object value, @Nullable String json, @Nullable String messageId, @Nullable String state,
-			@Nullable String method, @Nullable String prefix, @Nullable String step, @Nullable String cause) {
+	public @Nullable WebEndpointResponse<OperationAnswer> change(@Nullable String operation, @Nullable String id,
+			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String cause) {
 		if (operation == null) {
 			return invalid(OPERATIONS);
 		}
