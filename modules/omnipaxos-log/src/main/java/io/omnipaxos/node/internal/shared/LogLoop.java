@@ -267,7 +267,7 @@ final class LogLoop extends StorageLoop {
 		}
 	}
 
-	/** Returns the number of new awaited batches of other instances. */
+	/** Returns the sum of {@link LogFeed.News#foreign()}. */
 	private int take(List<LogFeed> readers, List<Page> pages) {
 		int foreign = 0;
 		this.contact.answered();
