@@ -16,7 +16,9 @@ import io.github.bucket4j.TimeoutException;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.MutableBucketEntry;
+import io.github.bucket4j.distributed.remote.RemoteCommand;
 import io.github.bucket4j.distributed.remote.Request;
+import io.github.bucket4j.distributed.remote.commands.MultiCommand;
 import io.omnipaxos.bucket4j.BucketTable.Stored;
 import io.omnipaxos.bucket4j.BucketTable.Swap;
 import io.omnipaxos.node.state.Replicated;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * swaps of a busy bucket would conflict.
  * <p>
  * A turn begins with the copy of this instance, as the swap fails if that is outdated.
- * Only a turn without a swap has to read from the cluster. Thread-safe.
+ * That copy also suffices to refuse tokens, which can't exceed a limit. Any other turn
+ * without a swap has to read from the cluster. Thread-safe.
  */
 final class Turns {
 
@@ -121,7 +124,7 @@ final class Turns {
 		Turn turn = new Turn(found, this.clock.currentTimeNanos());
 		callers.stream().filter((caller) -> !caller.answer().isDone()).forEach(turn::compute);
 		if (turn.changed == null) {
-			return current ? turn.answer() : read(id, callers, true);
+			return (current || !turn.needsCurrent) ? turn.answer() : read(id, callers, true);
 		}
 		return fromCluster(this.table.submit(new Swap(id, found.version(), turn.changed, this.maxBuckets)))
 			.thenCompose((swap) -> switch (swap.outcome()) {
@@ -147,6 +150,8 @@ final class Turns {
 
 		private @Nullable Stored changed;
 
+		private boolean needsCurrent;
+
 		Turn(Stored found, long nanos) {
 			this.nanos = nanos;
 			this.bytes = (found.end() > System.currentTimeMillis()) ? found.bytes() : null;
@@ -162,11 +167,18 @@ final class Turns {
 					this.bytes = bucket.getStateBytes(request.getBackwardCompatibilityVersion());
 					this.changed = new Stored(0, end, this.bytes);
 				}
+				this.needsCurrent |= result.isError() || !asksForTokens(request.getCommand());
 				this.answers.add(() -> caller.answer().complete(result));
 			}
 			catch (RuntimeException ex) {
+				this.needsCurrent = true;
 				this.answers.add(() -> caller.answer().completeExceptionally(ex));
 			}
+		}
+
+		/** A batch may also contain queries. */
+		private static boolean asksForTokens(RemoteCommand<?> command) {
+			return command.estimateTokensToConsume() > 0 && !(command instanceof MultiCommand);
 		}
 
 		private long end(MutableBucketEntry bucket, @Nullable ExpirationAfterWriteStrategy strategy) {

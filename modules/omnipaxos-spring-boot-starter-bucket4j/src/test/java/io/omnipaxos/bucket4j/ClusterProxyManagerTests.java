@@ -81,7 +81,7 @@ class ClusterProxyManagerTests {
 
 	@Test
 	@SuppressWarnings("unchecked")
-	void onlyARefusalReadsFromTheCluster() {
+	void onlyAQueryReadsFromTheCluster() {
 		Replicated<BucketTable> table = this.cluster.replicated(1, BucketTable.class);
 		List<String> calls = new CopyOnWriteArrayList<>();
 		Replicated<BucketTable> watched = (Replicated<BucketTable>) Proxy.newProxyInstance(getClass().getClassLoader(),
@@ -97,9 +97,13 @@ class ClusterProxyManagerTests {
 			calls.clear();
 			assertThat(bucket.tryConsume(1)).isTrue();
 			assertThat(calls).containsOnlyOnce("submit").doesNotContain("read");
+			calls.clear();
+			assertThat(bucket.tryConsume(1001)).isFalse();
+			assertThat(bucket.asVerbose().tryConsumeAndReturnRemaining(1001).getValue().isConsumed()).isFalse();
+			assertThat(calls).doesNotContain("read", "submit");
 		});
 		calls.clear();
-		assertThat(bucket.tryConsume(1001)).isFalse();
+		assertThat(bucket.getAvailableTokens()).isPositive();
 		assertThat(calls).containsOnlyOnce("read").doesNotContain("submit");
 	}
 
@@ -149,6 +153,21 @@ class ClusterProxyManagerTests {
 		await().atMost(Duration.ofMinutes(1))
 			.ignoreException(TimeoutException.class)
 			.until(() -> impatient.getAvailableTokens() == 0);
+	}
+
+	@Test
+	void instanceThatIsCutOffStopsRefusingFromItsCopy() {
+		assertThat(bucket(3, "a").tryConsume(5)).isTrue();
+		this.cluster.isolate(3);
+		Replicated<BucketTable> table = this.cluster.replicated(3, BucketTable.class);
+		await().atMost(Duration.ofMinutes(1)).until(() -> !table.log().status().connectivity().leader());
+		bucket(1, "a").reset();
+		CompletableFuture<Boolean> granted = buckets(3).asAsync()
+			.builder()
+			.build("a", () -> CompletableFuture.completedFuture(Limits.daily(5)))
+			.tryConsume(1);
+		this.cluster.heal();
+		assertThat(granted.join()).isTrue();
 	}
 
 	private long version() {
