@@ -65,6 +65,8 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
 	/** Returns this cache for a call that begins now, and puts what it has loaded. */
 	ClusterCache loadingView() {
+		// An instance that has rested may be behind, and would outdate the load.
+		this.freshness.reading();
 		return new ClusterCache(this, new Call(this.freshness.stamp(), true, Eviction::send));
 	}
 

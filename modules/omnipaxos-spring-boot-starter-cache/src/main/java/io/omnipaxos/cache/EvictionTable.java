@@ -34,8 +34,13 @@ final class EvictionTable implements FewEvents {
 		return 512 << 10;
 	}
 
-	boolean isKnownToAll(long index) {
-		return this.holders.values().stream().allMatch((known) -> known > index);
+	/** Returns the holders that have not confirmed the eviction at an index. */
+	List<String> unawareOf(long index) {
+		return this.holders.keySet().stream().filter((holder) -> isUnaware(holder, index)).toList();
+	}
+
+	boolean isUnaware(String holder, long index) {
+		return this.holders.getOrDefault(holder, Long.MAX_VALUE) <= index;
 	}
 
 	record Evicted(List<Integer> slots) {

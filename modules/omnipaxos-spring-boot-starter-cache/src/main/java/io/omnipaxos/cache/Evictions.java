@@ -2,13 +2,13 @@ package io.omnipaxos.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,12 +18,9 @@ import java.util.concurrent.TimeoutException;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.cache.EvictionTable.Evict;
 import io.omnipaxos.cache.EvictionTable.Evicted;
-import io.omnipaxos.cache.EvictionTable.Release;
-import io.omnipaxos.cache.EvictionTable.Renew;
-import io.omnipaxos.cache.Freshness.Moment;
 import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Subscription;
-import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
@@ -38,14 +35,11 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * Exchanges evictions with the other instances, and renews the lease of this one.
- * Thread-safe.
+ * Exchanges evictions with the other instances. Thread-safe.
  */
 final class Evictions implements SmartInitializingSingleton, SmartLifecycle, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(Evictions.class);
-
-	private static final long RENEW_MILLIS = EvictionTable.LEASE.toMillis() / 4;
 
 	/** They take 3 kB, so they also fit if the size of entries is limited. */
 	private static final int SLOTS_PER_COMMAND = 500;
@@ -66,18 +60,17 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	private final Subscription subscription;
 
-	private final CountDownLatch firstLease = new CountDownLatch(1);
+	private final Renewals renewals;
+
+	private final Confirmations confirmations;
+
+	/** Indexes of this instance's latest evictions, which it need not confirm. */
+	private final NavigableSet<Long> own = new ConcurrentSkipListSet<>();
 
 	private final CompletableFuture<Boolean> nodeStarted = new CompletableFuture<>();
 
 	/** The thread that starts the application, once it has created the beans. */
 	private volatile @Nullable Thread starter;
-
-	/** Name of the lease while this runs. A renewal from before a stop does not count. */
-	private volatile @Nullable String holder;
-
-	/** There is one renewal at a time, so that none pile up without a majority. */
-	private boolean renewing;
 
 	private volatile Duration patience = ClusterCalls.PATIENCE;
 
@@ -85,15 +78,18 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 
 	private final boolean waitsForOthers;
 
-	Evictions(Replicated<EvictionTable> table, Freshness freshness, boolean waitsForOthers) {
+	Evictions(Replicated<EvictionTable> table, PeerExchange exchange, Freshness freshness, boolean waitsForOthers,
+			boolean keepsLease) {
 		this.waitsForOthers = waitsForOthers;
 		this.table = table;
 		this.freshness = freshness;
 		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-caches-");
 		threads.setDaemon(true);
 		this.timer = Executors.newSingleThreadScheduledExecutor(threads);
+		this.renewals = new Renewals(table, freshness, this::followed, this::repeatPending, !keepsLease);
+		this.confirmations = new Confirmations(table, exchange, this.renewals::holder);
 		this.subscription = table.followEvents(Evicted.class, 0, new Listener(), FollowOptions.DEFAULT.named("caches"));
-		every(Duration.ofMillis(RENEW_MILLIS), this::renew);
+		every(Renewals.INTERVAL, this::tick);
 	}
 
 	Freshness freshness() {
@@ -181,9 +177,14 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		CompletableFuture<Long> last = CompletableFuture.completedFuture(-1L);
 		for (int from = 0; from < slots.size(); from += SLOTS_PER_COMMAND) {
 			Evict some = new Evict(List.copyOf(slots.subList(from, Math.min(slots.size(), from + SLOTS_PER_COMMAND))));
-			last = last.thenCombine(this.table.submit(some), Math::max);
+			last = last.thenCombine(this.table.submit(some).thenApply(this::noteOwn), Math::max);
 		}
 		return last;
+	}
+
+	private long noteOwn(long index) {
+		this.own.add(index);
+		return index;
 	}
 
 	/** The web server starts before the node, so other threads may serve requests. */
@@ -198,44 +199,25 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	 * longer.
 	 */
 	private CompletableFuture<Long> confirmed(long index) {
-		CompletableFuture<Long> confirmed = this.waitsForOthers ? knownToAll(index)
-				: this.subscription.reached(index + 1).thenApply((position) -> index);
-		return confirmed.completeOnTimeout(index, EvictionTable.LEASE.toNanos(), TimeUnit.NANOSECONDS);
+		CompletableFuture<?> known = this.waitsForOthers
+				? this.confirmations.of(index).thenCompose((others) -> followed(index + 1)) : followed(index + 1);
+		return known.thenApply((done) -> index)
+			.completeOnTimeout(index, EvictionTable.LEASE.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
-	private CompletableFuture<Long> knownToAll(long index) {
-		CompletableFuture<Long> confirmed = new CompletableFuture<>();
-		checkHolders(index, index, confirmed);
-		return confirmed;
+	/** Completes once this instance knows the evictions below an index. */
+	private CompletableFuture<?> followed(long index) {
+		return (this.subscription.position() >= index) ? CompletableFuture.completedFuture(index)
+				: this.subscription.reached(index);
 	}
 
+	/** Pending evictions are repeated with a renewal, so they end a rest. */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void checkHolders(long index, long applied, CompletableFuture<Long> confirmed) {
-		this.table.readAfter(applied, (holders) -> holders.isKnownToAll(index)).whenComplete((known, failure) -> {
-			if (failure != null) {
-				confirmed.completeExceptionally(failure);
-			}
-			else if (known) {
-				confirmed.complete(index);
-			}
-			else if (!confirmed.isDone()) {
-				checkHolders(index, applied + 1, confirmed);
-			}
-		});
-	}
-
-	private synchronized void renew() {
-		String name = this.holder;
-		if (name == null || this.renewing) {
-			return;
+	void tick() {
+		if (!this.pending.isEmpty()) {
+			this.renewals.wake();
 		}
-		this.renewing = true;
-		Moment requested = Moment.now();
-		long known = this.freshness.stamp();
-		repeatPending().thenCompose((done) -> this.table.submit(new Renew(name, known)))
-			.thenCompose(this.subscription::reached)
-			.thenRun(() -> renewed(name, requested, known))
-			.exceptionally(this::notRenewed);
+		this.renewals.tick();
 	}
 
 	private CompletableFuture<?> repeatPending() {
@@ -246,23 +228,6 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 				this.pending.addAll(slots);
 			}
 		});
-	}
-
-	private synchronized void renewed(String name, Moment requested, long confirmed) {
-		this.renewing = false;
-		if (name.equals(this.holder)) {
-			this.freshness.leased(requested);
-			this.firstLease.countDown();
-		}
-		if (this.freshness.stamp() > confirmed) {
-			renew();
-		}
-	}
-
-	private synchronized @Nullable Void notRenewed(Throwable failure) {
-		this.renewing = false;
-		logger.debug("The lease of the caches was not renewed", failure);
-		return null;
 	}
 
 	@Override
@@ -277,36 +242,21 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		if (!this.needsLease) {
 			return;
 		}
-		this.holder = UUID.randomUUID().toString();
-		renew();
-		try {
-			if (!this.firstLease.await(EvictionTable.LEASE.toMillis(), TimeUnit.MILLISECONDS)) {
-				logger.info("Caches are bypassed until the cluster answers");
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		this.confirmations.answer(this::followed);
+		if (!this.renewals.start(this.confirmations.newHolder()).join()) {
+			logger.info("Caches are bypassed until the cluster answers");
 		}
 	}
 
 	/** Gives up the lease, so that evictions do not wait for this instance. */
 	@Override
-	public synchronized void stop() {
-		String name = this.holder;
-		if (name == null) {
-			return;
-		}
-		this.holder = null;
-		this.freshness.released();
-		this.table.submit(new Release(name)).exceptionally((failure) -> {
-			logger.debug("The lease of the caches was not released, and expires", failure);
-			return false;
-		});
+	public void stop() {
+		this.renewals.stop();
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.holder != null;
+		return this.renewals.holder() != null;
 	}
 
 	@Override
@@ -325,15 +275,23 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		@Override
 		public void onEvents(List<Event<Evicted>> events, long next) {
 			events.forEach((event) -> Evictions.this.freshness.evicted(event.value().slots(), event.index()));
-			// The confirmations follow, and often the next eviction.
-			Participants.of(Evictions.this.table.log()).expectWrites();
-			renew();
+			if (!events.stream().map(Event::index).allMatch(Evictions.this.own::contains)) {
+				confirm();
+			}
+			Evictions.this.own.headSet(next).clear();
 		}
 
 		@Override
 		public long onMissed(long first) {
 			Evictions.this.freshness.missed(first);
+			confirm();
 			return first;
+		}
+
+		private void confirm() {
+			if (!Evictions.this.confirmations.isAsked()) {
+				Evictions.this.renewals.confirm();
+			}
 		}
 
 	}

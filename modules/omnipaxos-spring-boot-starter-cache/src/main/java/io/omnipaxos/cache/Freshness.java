@@ -3,6 +3,7 @@ package io.omnipaxos.cache;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,22 @@ final class Freshness {
 	private volatile long stamp;
 
 	private volatile @Nullable Lease lease;
+
+	private final AtomicReference<@Nullable Runnable> beforeRead = new AtomicReference<>();
+
+	/** Has readers run an action, until one of them has completed it. */
+	void beforeNextRead(Runnable action) {
+		this.beforeRead.set(action);
+	}
+
+	/** Announces a read. If this instance has rested, that waits briefly for a lease. */
+	void reading() {
+		Runnable action = this.beforeRead.get();
+		if (action != null) {
+			action.run();
+			this.beforeRead.compareAndSet(action, null);
+		}
+	}
 
 	/** Returns the stamp for a value whose loading begins now. */
 	long stamp() {

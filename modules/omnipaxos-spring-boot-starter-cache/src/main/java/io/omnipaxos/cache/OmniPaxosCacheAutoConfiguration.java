@@ -3,6 +3,7 @@ package io.omnipaxos.cache;
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import jakarta.servlet.Filter;
@@ -30,6 +31,7 @@ import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
 import org.springframework.boot.cache.autoconfigure.CacheProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
@@ -43,7 +45,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.Environment;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
@@ -95,12 +96,17 @@ public final class OmniPaxosCacheAutoConfiguration {
 			return new Freshness();
 		}
 
+		/**
+		 * An event loop must not wait for a lease, whose messages it may have to read.
+		 */
 		@Bean
-		Evictions omniPaxosEvictions(Replicated<EvictionTable> table, Freshness freshness, Environment environment) {
-			return new Evictions(table, freshness,
-					Binder.get(environment)
-						.bind("omnipaxos.cache.wait-for-others", Boolean.class)
-						.orElseGet(() -> true));
+		Evictions omniPaxosEvictions(Replicated<EvictionTable> table, OmniPaxosNode node, Freshness freshness,
+				ApplicationContext context) {
+			Binder binder = Binder.get(context.getEnvironment());
+			return new Evictions(table, node.exchange(), freshness,
+					binder.bind("omnipaxos.cache.wait-for-others", Boolean.class).orElseGet(() -> true),
+					binder.bind("omnipaxos.cache.keep-lease", Boolean.class)
+						.orElseGet(() -> context instanceof ReactiveWebApplicationContext));
 		}
 
 		/**

@@ -50,6 +50,7 @@ final class StampedValues {
 
 	/** Returns a value that may be served, and counts a hit or a miss. */
 	@Nullable Object get(Object key) {
+		this.freshness.reading();
 		Stamp stamp = this.stamps.get(key);
 		if (stamp != null && mayServe(stamp)) {
 			return this.local.get(key);
@@ -70,6 +71,7 @@ final class StampedValues {
 
 	/** Same as above, without counting. */
 	@Nullable Object peek(Object key) {
+		this.freshness.reading();
 		Stamp stamp = this.stamps.get(key);
 		return (stamp != null && mayServe(stamp)) ? this.local.peek(key) : uncommitted(key);
 	}

@@ -6,6 +6,8 @@
  * and the instance has a lease. An eviction returns when every instance with a lease
  * knows it. Read {@link io.omnipaxos.cache.Freshness} first, then
  * {@link io.omnipaxos.cache.Evictions} and {@link io.omnipaxos.cache.ClusterCache}.
+ * {@link io.omnipaxos.cache.Renewals} holds the lease, and
+ * {@link io.omnipaxos.cache.Confirmations} waits for the other holders.
  */
 @NullMarked
 package io.omnipaxos.cache;

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
@@ -53,6 +54,10 @@ class CacheHistoryTests {
 		RandomFaults.run(cluster, (node, random) -> {
 			if (random.nextInt(40) == 0) {
 				write(node, random.nextInt(KEYS), random);
+			}
+			else if (random.nextInt(100) == 0) {
+				// As many ticks as make the instance rest.
+				IntStream.range(0, 20).forEach((tick) -> node.getBean(Evictions.class).tick());
 			}
 			else {
 				read(node.getBean(Prices.class), random.nextInt(KEYS), random);

@@ -2,6 +2,7 @@ package io.omnipaxos.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
@@ -9,13 +10,18 @@ import java.util.stream.LongStream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
+import io.omnipaxos.cache.EvictionTable.Evict;
+import io.omnipaxos.cache.EvictionTable.Renew;
 import io.omnipaxos.cache.Shop.Prices;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cache.caffeine.CaffeineCache;
@@ -248,23 +254,34 @@ class ClusterCacheTests {
 		assertThat(List.of(get(3, "new"), get(3, "newer"))).containsExactly("new", "newer");
 	}
 
-	/** An eviction that waited would outlast the lease of the third instance. */
+	/** A renewal may come between two evictions. */
 	@Test
-	void evictionThatDoesNotWaitForOthersHoldsAtItsOwnInstance() {
-		Freshness here = new Freshness();
-		try (Evictions evictions = new Evictions(this.cluster.replicated(1, EvictionTable.class), here, false)) {
-			evictions.takeNoLease();
-			evictions.setPatience(Shop.PATIENCE);
-			evictions.start();
-			await().atMost(Shop.PATIENCE).pollInSameThread().untilAsserted(() -> {
-				this.cluster.heal();
-				await().atMost(Shop.PATIENCE).until(this.cluster.bean(3, Freshness.class)::hasLease);
-				this.cluster.isolate(3);
-				long index = evictions.evict(List.of(7));
-				assertThat(here.isFresh(7, index)).isFalse();
-				assertThat(this.cluster.bean(3, Freshness.class).hasLease()).isTrue();
-			});
-		}
+	void confirmationsOfVotersTakeNoEntries() {
+		Evictions evictions = this.cluster.bean(1, Evictions.class);
+		await().atMost(Shop.PATIENCE).untilAsserted(() -> {
+			this.cluster.running().forEach((node) -> get(node, "old"));
+			long first = evictions.evict(List.of(7));
+			assertThat(evictions.evict(List.of(7))).isEqualTo(first + 1);
+			assertThat(this.cluster.bean(2, Freshness.class).hasLease()).isTrue();
+		});
+	}
+
+	/** The first is a lease of 0.0.5, and the second of another process of that node. */
+	@ParameterizedTest
+	@ValueSource(strings = { "holder", "holder@2" })
+	void holderThatCannotBeAskedConfirmsThroughTheLog(String holder) {
+		Replicated<EvictionTable> table = this.cluster.replicated(1, EvictionTable.class);
+		Confirmations confirmations = new Confirmations(table, this.cluster.bean(1, OmniPaxosNode.class).exchange(),
+				() -> null);
+		withLease(() -> {
+			long index = table.submit(new Renew(holder, 0)).join();
+			table.submit(new Evict(List.of(7))).join();
+			CompletableFuture<Void> confirmed = confirmations.of(index);
+			await().until(() -> Set.of(holder).containsAll(table.read((all) -> all.unawareOf(index)).join()));
+			assertThat(confirmed).isNotDone();
+			table.submit(new Renew(holder, Long.MAX_VALUE)).join();
+			assertThat(confirmed).succeedsWithin(Shop.PATIENCE);
+		});
 	}
 
 	@Test

@@ -9,8 +9,11 @@ import java.util.concurrent.FutureTask;
 import javax.cache.configuration.MutableConfiguration;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
+import io.omnipaxos.cache.EvictionTable.Renew;
+import io.omnipaxos.cache.Freshness.Moment;
 import io.omnipaxos.cache.Shop.Prices;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +25,8 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.ContextConsumer;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
@@ -36,6 +41,7 @@ import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -67,6 +73,42 @@ class OmniPaxosCacheAutoConfigurationTests {
 			assertThat(request.answeredBeforeTheStart).isFalse();
 			assertThat(request.answer).succeedsWithin(Shop.PATIENCE);
 		});
+	}
+
+	/** An eviction that waited would outlast the lease of the silent holder. */
+	@Test
+	void evictionThatDoesNotWaitForOthersHoldsAtItsOwnInstance() {
+		this.runner.withPropertyValues("omnipaxos.cache.wait-for-others=false").run((context) -> {
+			Evictions evictions = context.getBean(Evictions.class);
+			evictions.setPatience(Shop.PATIENCE);
+			Replicated<EvictionTable> table = context
+				.<Replicated<EvictionTable>>getBeanProvider(
+						ResolvableType.forClassWithGenerics(Replicated.class, EvictionTable.class))
+				.getObject();
+			await().atMost(Shop.PATIENCE).untilAsserted(() -> {
+				Freshness silent = new Freshness();
+				silent.leased(Moment.now());
+				table.submit(new Renew("silent", 0)).join();
+				assertThat(evictions.freshness().isFresh(7, evictions.evict(List.of(7)))).isFalse();
+				assertThat(silent.hasLease()).isTrue();
+			});
+		});
+	}
+
+	@Test
+	void leaseIsKeptOnRequestAndInReactiveApplications() {
+		ContextConsumer<ApplicationContext> keepsLease = (context) -> {
+			Evictions evictions = context.getBean(Evictions.class);
+			evictions.setPatience(Shop.PATIENCE);
+			for (int tick = 0; tick < 20; tick++) {
+				evictions.tick();
+				// The renewal of the tick completes before this does.
+				evictions.evict(List.of(7));
+			}
+			await().until(evictions.freshness()::hasLease);
+		};
+		this.runner.withPropertyValues("omnipaxos.cache.keep-lease=true").run(keepsLease);
+		new ReactiveWebApplicationContextRunner().withUserConfiguration(Shop.class).run(keepsLease);
 	}
 
 	@Test
