@@ -71,6 +71,13 @@ class Instance {
 		return events::publishEvent;
 	}
 
+	/** The simplest write, as a measure for the others. */
+	interface Counter {
+
+		void increment();
+
+	}
+
 	@Profile("redis")
 	@Configuration(proxyBeanMethods = false)
 	static class Redis {
@@ -82,6 +89,11 @@ class Instance {
 		RedisCacheManagerBuilderCustomizer blockingEvictions(RedisConnectionFactory connections) {
 			return (caches) -> caches
 				.cacheWriter(RedisCacheWriter.create(connections, (writer) -> writer.immediateWrites()));
+		}
+
+		@Bean
+		Counter redisCounter(StringRedisTemplate redis) {
+			return () -> redis.opsForValue().increment("count");
 		}
 
 		@Bean

@@ -33,14 +33,17 @@ final class Servers implements AutoCloseable {
 
 	private volatile String cookie = "";
 
-	/** The logs are in memory. */
+	/**
+	 * The logs are in memory. Evictions wait for all instances, as if their caches were
+	 * read.
+	 */
 	void startWithOmniPaxos() throws IOException {
 		String addresses = this.ports.stream()
 			.limit(3)
 			.map((port) -> "127.0.0.1:" + port)
 			.collect(Collectors.joining(","));
 		start(3, "spring-boot-.*redis", "--omnipaxos.cluster.discovery=" + addresses, "--omnipaxos.storage.type=memory",
-				"--omnipaxos.transport.secret=" + UUID.randomUUID());
+				"--omnipaxos.cache.keep-lease=true", "--omnipaxos.transport.secret=" + UUID.randomUUID());
 	}
 
 	/** One Redis, without a disk and without a replica. */

@@ -9,6 +9,7 @@ import java.util.function.IntConsumer;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.omnipaxos.benchmarks.redis.Instance.Counter;
 import io.omnipaxos.benchmarks.redis.Instance.Ping;
 import io.omnipaxos.benchmarks.redis.Instance.Prices;
 import io.omnipaxos.benchmarks.redis.Instance.Sender;
@@ -40,13 +41,16 @@ class Workloads {
 
 	private final ObjectProvider<ProxyManager<String>> buckets;
 
+	private final ObjectProvider<Counter> counter;
+
 	private final boolean answering;
 
 	Workloads(Prices prices, Sender sender, ObjectProvider<ProxyManager<String>> buckets,
-			@Value("${answering}") boolean answering) {
+			ObjectProvider<Counter> counter, @Value("${answering}") boolean answering) {
 		this.prices = prices;
 		this.sender = sender;
 		this.buckets = buckets;
+		this.counter = counter;
 		this.answering = answering;
 	}
 
@@ -74,15 +78,22 @@ class Workloads {
 			case "hit" -> (number) -> this.prices.of(number % ITEMS);
 			case "evict" -> (number) -> this.prices.evict(number % ITEMS);
 			case "ping" -> (number) -> ping();
-			case "limit" -> limit();
+			case "limit" -> limit(1);
+			case "refuse" -> limit(Long.MAX_VALUE);
+			case "count" -> count();
 			default -> throw new IllegalArgumentException("No workload " + name);
 		};
 		return Double.toString(Rate.of(call, threads, millis));
 	}
 
-	private IntConsumer limit() {
+	private IntConsumer count() {
+		Counter shared = this.counter.getObject();
+		return (number) -> shared.increment();
+	}
+
+	private IntConsumer limit(long tokens) {
 		Bucket bucket = this.buckets.getObject().getProxy("hot", () -> AMPLE);
-		return (number) -> bucket.tryConsume(1);
+		return (number) -> bucket.tryConsume(tokens);
 	}
 
 	private void ping() {
