@@ -90,7 +90,7 @@ final class Confirmations {
 				confirmed.complete(true);
 			}
 		}));
-		Participants.of(this.table.log()).expectWrites();
+		Participants.of(this.table.log()).expectWrites(confirmed);
 		watchLog(holder, index, index + 1, confirmed);
 		return confirmed;
 	}

@@ -29,6 +29,12 @@ final class Renewals {
 
 	private static final int TICKS_UNTIL_REST = 10;
 
+	/**
+	 * A confirmation delays a caller, so a series of them without a read soon ends in a
+	 * rest.
+	 */
+	private static final int TICKS_PER_CONFIRMATION = 4;
+
 	private final Replicated<EvictionTable> table;
 
 	private final Freshness freshness;
@@ -102,6 +108,20 @@ final class Renewals {
 
 	/** To be called once in each {@link #INTERVAL}. */
 	synchronized void tick() {
+		renewOrRest(1);
+	}
+
+	/** Confirms the known evictions through the log, without waiting for a tick. */
+	synchronized void confirm() {
+		this.owed = this.freshness.stamp();
+		renewOrRest(TICKS_PER_CONFIRMATION);
+		if (!this.resting) {
+			// Often the next eviction follows.
+			Participants.of(this.table.log()).expectWrites();
+		}
+	}
+
+	private void renewOrRest(int ticks) {
 		if (this.mayRest) {
 			this.freshness.beforeNextRead(() -> wake().join());
 		}
@@ -109,21 +129,12 @@ final class Renewals {
 		if (name == null || this.resting) {
 			return;
 		}
-		if (this.mayRest && ++this.unusedTicks > TICKS_UNTIL_REST) {
+		this.unusedTicks += ticks;
+		if (this.mayRest && this.unusedTicks > TICKS_UNTIL_REST && this.taken.isDone()) {
 			this.resting = true;
 			release(name);
 		}
 		else {
-			renew();
-		}
-	}
-
-	/** Confirms the known evictions through the log, without waiting for a tick. */
-	synchronized void confirm() {
-		this.owed = this.freshness.stamp();
-		if (!this.resting) {
-			// Often the next eviction follows.
-			Participants.of(this.table.log()).expectWrites();
 			renew();
 		}
 	}

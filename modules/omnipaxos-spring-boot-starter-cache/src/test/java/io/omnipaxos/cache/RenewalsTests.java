@@ -2,6 +2,7 @@ package io.omnipaxos.cache;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
@@ -72,6 +73,25 @@ class RenewalsTests {
 		assertThat(evictions(1).startForCaller(List.of(7))).failsWithin(Shop.PATIENCE);
 		node.refuseWrites(null);
 		await().atMost(Shop.PATIENCE).until(() -> !evictions(2).freshness().isFresh(7, before));
+	}
+
+	@Test
+	void thirdConfirmationWithoutAReadReturnsTheLease() {
+		Freshness freshness = new Freshness();
+		CompletableFuture<?> done = CompletableFuture.completedFuture(true);
+		Renewals renewals = new Renewals(this.cluster.replicated(1, EvictionTable.class), freshness, (index) -> done,
+				() -> done, true);
+		repeatAfterAStall(() -> {
+			assertThat(renewals.start("holder").join()).isTrue();
+			for (int round = 0; round < 3; round++) {
+				freshness.reading();
+				renewals.confirm();
+				renewals.confirm();
+				assertThat(freshness.hasLease()).isTrue();
+			}
+		});
+		renewals.confirm();
+		assertThat(freshness.hasLease()).isFalse();
 	}
 
 	/** Lets the time pass until no instance holds a lease. */
