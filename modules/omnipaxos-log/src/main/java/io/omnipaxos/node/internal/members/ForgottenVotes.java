@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
@@ -190,7 +191,7 @@ final class ForgottenVotes {
 		if (times == CONFIRMATIONS && remains.areContinuedBy(this.context.self())) {
 			// Should two nodes continue, their logs must not share a configuration.
 			int id = Math.max(present.configurationId(), replica.view().status().promise().configurationId())
-					+ LoneNode.LEAP + present.nodes().indexOf(this.context.self());
+					+ Forks.LEAP + present.nodes().indexOf(this.context.self());
 			Membership next = this.context
 				.sameMembers(new ClusterConfig(id, present.nodes(), present.flexibleQuorum()));
 			replica.command((core) -> {
@@ -205,7 +206,7 @@ final class ForgottenVotes {
 		ClusterConfig present = replica.view().status().configuration();
 		ClusterConfig before = LogReport.isUntouched(replica) ? null : this.reached.put(replica, present);
 		if (before != null && present.hasSameNodes(before)
-				&& present.configurationId() - before.configurationId() >= LoneNode.LEAP) {
+				&& present.configurationId() - before.configurationId() >= Forks.LEAP) {
 			this.lostWrites.report(("Most nodes have restarted with log %s in memory. It continues with the entries"
 					+ " that were left, and may lack the latest writes. Restart one node at a time, and wait until it"
 					+ " is healthy")

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.LogIndexes;
+import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
@@ -55,7 +56,7 @@ record LogSample(long logId, int configurationId, Map<Long, Long> entries, long 
 	/** Other rules find the log of another cluster, and one that was continued alone. */
 	boolean contradicts(LogSample other) {
 		boolean comparable = other.logId == this.logId
-				&& Math.abs(other.configurationId - this.configurationId) < LoneNode.LEAP / 2;
+				&& Math.abs(other.configurationId - this.configurationId) < Forks.LEAP / 2;
 		return comparable && (hasOtherEntryThan(other) || lacksProposalOf(other) || other.lacksProposalOf(this));
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.Payload;
@@ -24,12 +25,6 @@ record LoneNode(ChangeContext context) {
 	 * logs forget the oldest forks first.
 	 */
 	private static final Duration YIELDING = Duration.ofDays(1);
-
-	/**
-	 * Keeps the configuration ID above those that the lost voters have proposed, or reach
-	 * later. A new node that has found them only follows a log with a higher one.
-	 */
-	static final int LEAP = 1000;
 
 	/** Returns a future that completes once each log has decided something again. */
 	CompletableFuture<ClusterConfig> start() {
@@ -79,7 +74,7 @@ record LoneNode(ChangeContext context) {
 			.mapToInt((replica) -> replica.view().status().configuration().configurationId())
 			.max()
 			.orElse(0);
-		return new ClusterConfig(last + LEAP, List.of(this.context.self()), null);
+		return new ClusterConfig(last + Forks.LEAP, List.of(this.context.self()), null);
 	}
 
 }

@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.members;
 import java.util.List;
 import java.util.Map;
 
+import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class LogSampleTests {
 		assertThat(own.contradicts(entries(7, 2, Map.of(10L, 101L)))).isTrue();
 		assertThat(own.contradicts(entries(7, 2, Map.of(10L, 100L, 11L, 101L)))).isFalse();
 		assertThat(own.contradicts(entries(8, 1, Map.of(10L, 101L)))).isFalse();
-		assertThat(own.contradicts(entries(7, 1 + LoneNode.LEAP, Map.of(10L, 101L)))).isFalse();
+		assertThat(own.contradicts(entries(7, 1 + Forks.LEAP, Map.of(10L, 101L)))).isFalse();
 	}
 
 	@ParameterizedTest
