@@ -96,6 +96,7 @@ public final class CostsBenchmark {
 		time("an answer reaches the next step", this::answer);
 		time("an eviction", () -> evictions(1));
 		time("twenty evictions in a row", () -> evictions(20));
+		time("the same, with reads at all instances in between", () -> () -> repeat(20, () -> evictions(1).run()));
 	}
 
 	private void timeEvents() {
