@@ -25,6 +25,7 @@ import io.omnipaxos.core.message.ReadMessage.ReadProbe;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.wire.ForeignText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,6 +112,9 @@ final class OlderCopies {
 	}
 
 	private Reply reply(NodeId peer, Question question) {
+		if (question.differsIn() != null) {
+			reportLoss(peer, question.differsIn());
+		}
 		Question last = this.remembered.get(peer);
 		if (question.progress() != null) {
 			this.remembered.put(peer, question);
@@ -145,12 +149,18 @@ final class OlderCopies {
 		if (contact.answersLogs.getAndSet(false) && ++contact.unanswered >= periods) {
 			open(peer, contact);
 		}
-		Progress progress = new Progress(byLog((log) -> log.progress().durable()), this.votes.isAtWork());
-		if (contact.compared && progress.equals(contact.told)) {
-			return;
+		Progress progress = progress();
+		if (!contact.compared || !progress.equals(contact.told)) {
+			send(peer, contact, new Question(disk, this.consulted.contains(peer) ? progress : null,
+					contact.compared ? Map.of() : byLog(LogSample::lengthsToCompare), null));
 		}
-		Question question = new Question(disk, this.consulted.contains(peer) ? progress : null,
-				contact.compared ? Map.of() : byLog(LogSample::lengthsToCompare));
+	}
+
+	private Progress progress() {
+		return new Progress(byLog((log) -> log.progress().durable()), this.votes.isAtWork());
+	}
+
+	private void send(NodeId peer, Contact contact, Question question) {
 		var unused = this.exchange.ask(peer, TOPIC, JSON.writeValueAsBytes(question), PATIENCE)
 			.thenAccept((reply) -> take(peer, contact, question, JSON.readValue(reply, Reply.class)))
 			.exceptionally((failure) -> {
@@ -174,6 +184,7 @@ final class OlderCopies {
 				if (!contact.differs && sample != null
 						&& sample.contradicts(LogSample.of(replica, sample.entries().keySet(), peer))) {
 					contact.differs = true;
+					send(peer, contact, new Question(question.storageId(), progress(), Map.of(), replica.view().log()));
 					differsFrom(peer, LogView.of(replica));
 				}
 			}
@@ -195,11 +206,15 @@ final class OlderCopies {
 		}
 	}
 
-	private void differsFrom(NodeId peer, LogView log) {
+	private void reportLoss(NodeId peer, String log) {
 		this.lostWrites.report(("This node and %s have confirmed different writes in log %s, because a node has voted"
 				+ " with an older copy of its storage. Keep the storage of the node that stops: it has writes that the"
 				+ " cluster has lost")
-			.formatted(name(peer), log.name()));
+			.formatted(name(peer), ForeignText.of(log)));
+	}
+
+	private void differsFrom(NodeId peer, LogView log) {
+		reportLoss(peer, log.name());
 		this.contacts.values().forEach((other) -> other.compared = false);
 		long differing = log.voters()
 			.stream()
@@ -235,8 +250,11 @@ final class OlderCopies {
 	 * @param storageId identity of its disk
 	 * @param progress what the peer is to remember; {@code null} until it has replied
 	 * @param lengths prefixes of each log for a sample, if one is wanted
+	 * @param differsIn log in which the two differ, if the sender has just found one. It
+	 * may stop for that, and then gives no sample by which the peer could find out
 	 */
-	record Question(String storageId, @Nullable Progress progress, Map<String, List<Long>> lengths) {
+	record Question(String storageId, @Nullable Progress progress, Map<String, List<Long>> lengths,
+			@Nullable String differsIn) {
 	}
 
 	record Reply(@Nullable Progress remembered, Map<String, LogSample> samples) {

@@ -2,6 +2,7 @@ package io.omnipaxos.simulation.internal.founding;
 
 import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,11 @@ class ForgetfulLivesTests {
 	@ValueSource(booleans = { false, true })
 	void aWriteIsLostWithoutTheRule(boolean onDisks) {
 		assertThat(new ForgetfulLife(1, onDisks, false).live()).isEqualTo(ForgetfulLife.LOSS);
+	}
+
+	@Test
+	void aLossIsReportedAlthoughItsWitnessStopsBeforeTheOthersHaveCompared() {
+		assertThat(new ForgetfulLife(106, true, true).live()).isNull();
 	}
 
 }
