@@ -81,6 +81,10 @@ spec:
             - name: http
               containerPort: 8080
           env:
+            # This halves the processor time of commands in a new pod, but slows code that computes much: see
+            # docs/advanced/faster-start.md.
+            # - name: JAVA_TOOL_OPTIONS
+            #   value: "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
             - name: OMNIPAXOS_CLUSTER_DISCOVERY
               value: "dns:shop-peers"
             # As many as the replicas: then empty disks never found a second cluster.
