@@ -357,6 +357,10 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.closing = true;
 		this.abandoned = !usable;
 		try {
+			if (!this.lock.isHeld() && !this.setup.runs.isEmpty()) {
+				logger.warn("This node has lost its lease while it ran {} workflows. Their present steps start again,"
+						+ " here or on another node, with the same idempotency keys", this.setup.runs.size());
+			}
 			boolean told = isHeld() && isTold(this::passOn);
 			if (this.lock.isHeld()) {
 				this.runs.await();
