@@ -46,9 +46,15 @@ final class LogCheck {
 		List<JsonNode> log = nodes.get(0).client().log(from);
 		assertEachWriteStandsOnce(history, log);
 		for (SampleNode node : nodes.subList(1, nodes.size())) {
-			assertThat(node.client().log(from)).as("the log of " + node.port()).isEqualTo(log);
+			assertThat(before(end, node.client().log(from))).as("the log of " + node.port())
+				.isEqualTo(before(end, log));
 		}
 		return end;
+	}
+
+	/** A new node may get its vote while the logs are read, which adds a stop-sign. */
+	private static List<JsonNode> before(long end, List<JsonNode> log) {
+		return log.stream().filter((entry) -> entry.get("index").longValue() < end).toList();
 	}
 
 	/** Waits until all nodes have decided the same number of entries, and returns it. */
