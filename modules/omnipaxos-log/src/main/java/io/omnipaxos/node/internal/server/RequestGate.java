@@ -35,6 +35,8 @@ public final class RequestGate {
 	/** Ticks since this node last had a leader or a quorum. */
 	private volatile int silence;
 
+	private int configurationId;
+
 	private volatile @Nullable String objection;
 
 	private volatile @Nullable String outage;
@@ -66,6 +68,11 @@ public final class RequestGate {
 
 	/** Called at every tick. */
 	void tick(ReplicaStatus status) {
+		if (status.configuration().configurationId() != this.configurationId && this.silence < this.patience) {
+			// Added nodes miss the first round if they reach the configuration later.
+			this.silence = -this.patience / ROUNDS;
+		}
+		this.configurationId = status.configuration().configurationId();
 		this.silence = hears(status) ? 0 : Math.min(this.silence + 1, this.patience);
 	}
 
