@@ -172,9 +172,13 @@ public final class ChosenVoters {
 		findMissingLogs();
 	}
 
-	/** This runs at every tick, so it only takes a view while a log is empty. */
+	/** This runs at every tick, so it only takes a view while a log may be missing. */
 	private void findMissingLogs() {
-		if (this.missing.isEmpty() && this.context.replicas().stream().noneMatch(LogReport::isUntouched)) {
+		boolean waiting = this.context.replicas()
+			.stream()
+			.filter((replica) -> LogReport.isUntouched(replica) && LogReport.of(replica).waits())
+			.anyMatch((replica) -> this.context.known().exists(replica.view().log()));
+		if (this.missing.isEmpty() && !waiting) {
 			return;
 		}
 		this.missing = this.context.view().missing(this.missing);
