@@ -45,7 +45,20 @@ final class Announcer {
 	void found(LogFeed.News news, long now) {
 		this.due |= news.own();
 		int batches = news.foreign() + (news.own() ? 1 : 0);
-		long ahead = Math.max(this.busyUntil - now, -BURST_NANOS) + batches * BATCH_NANOS;
+		charge(batches * BATCH_NANOS, now);
+	}
+
+	/**
+	 * Takes the time of an append and its announcement, which is no pause between
+	 * batches. Otherwise, the queries that announcements cause could slow a writer down
+	 * so much that it never counts as busy.
+	 */
+	void appended(long began, long now) {
+		charge(Math.min(now - began, INTERVAL_NANOS), now);
+	}
+
+	private void charge(long nanos, long now) {
+		long ahead = Math.max(this.busyUntil - now, -BURST_NANOS) + nanos;
 		this.busyUntil = now + Math.min(ahead, INTERVAL_NANOS);
 	}
 

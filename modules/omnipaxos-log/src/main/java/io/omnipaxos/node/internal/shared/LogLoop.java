@@ -193,11 +193,16 @@ final class LogLoop extends StorageLoop {
 		takeRequests();
 		// Also before a commit, during which the replicas can work.
 		all.forEach(this::deliver);
-		appendAndRead(all, nextAppends(all));
+		long began = System.nanoTime();
+		List<Append> batches = nextAppends(all);
+		appendAndRead(all, batches);
 		all.forEach(this::deliver);
 		all.forEach(this::offerSnapshot);
 		long untilAnnouncement = this.roster.anotherListens() ? this.announcer.flush(System.nanoTime())
 				: Long.MAX_VALUE;
+		if (!batches.isEmpty()) {
+			this.announcer.appended(began, System.nanoTime());
+		}
 		return Math.min(untilAnnouncement, untilStatement(all));
 	}
 

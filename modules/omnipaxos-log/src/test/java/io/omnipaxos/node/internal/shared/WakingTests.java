@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.omnipaxos.core.internal.shared.Anchor;
@@ -76,6 +77,19 @@ class WakingTests {
 		assertThat(this.announcer.isBusy(later + 50 * MILLI)).isFalse();
 		this.announcer.flush(2 * later);
 		assertThat(this.sent).hasValue(101);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, true", "15, false" })
+	void aWriterWithSlowAppendsIsBusyUnlessItPauses(int pauseMillis, boolean busy) {
+		long now = 0;
+		for (int i = 0; i < 200; i++) {
+			long began = now + pauseMillis * MILLI;
+			now = began + 20 * MILLI;
+			this.announcer.found(new News(true, 0), now);
+			this.announcer.appended(began, now);
+		}
+		assertThat(this.announcer.isBusy(now)).isEqualTo(busy);
 	}
 
 	@Test
