@@ -180,7 +180,11 @@ final class FixedNode {
 	}
 
 	boolean votes() {
-		return LOGS.stream()
+		return votesIn(LOGS);
+	}
+
+	boolean votesIn(List<EntryType<String>> logs) {
+		return logs.stream()
 			.map(node()::log)
 			.map(ReplicatedLog::status)
 			.allMatch((log) -> !log.learner() && log.connectivity().leader()

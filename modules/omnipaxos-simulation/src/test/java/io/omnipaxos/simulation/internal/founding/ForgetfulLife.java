@@ -160,6 +160,8 @@ final class ForgetfulLife {
 		rollOut(List.of(FixedNode.ADDED));
 		this.nodes.forEach((node) -> confirm(node, FixedNode.ADDED));
 		this.confirmed.removeIf((write) -> write.log().equals(FixedNode.ADDED));
+		this.platform.await("all nodes vote in the added log",
+				() -> this.nodes.stream().allMatch((node) -> node.votesIn(List.of(FixedNode.ADDED)) && node.votes()));
 		rollOut(List.of());
 	}
 
