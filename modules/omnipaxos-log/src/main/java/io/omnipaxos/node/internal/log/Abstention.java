@@ -1,5 +1,8 @@
 package io.omnipaxos.node.internal.log;
 
+import java.util.List;
+import java.util.function.Predicate;
+
 import io.omnipaxos.core.OmniPaxos;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.message.AcceptMessage;
@@ -8,6 +11,7 @@ import io.omnipaxos.core.message.Message;
 import io.omnipaxos.core.message.PrepareMessage.Prepare;
 import io.omnipaxos.core.message.PrepareMessage.Promise;
 import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
 
 /**
  * The configurations of a log in which this node does not vote, because it may have
@@ -22,6 +26,8 @@ public final class Abstention {
 
 	private volatile boolean watching;
 
+	private volatile Predicate<NodeId> mayPromise = (peer) -> true;
+
 	/** What the protocol was told. For the log's thread. */
 	private int applied;
 
@@ -32,6 +38,14 @@ public final class Abstention {
 	 */
 	public void watchBeginning(boolean watches) {
 		this.watching = watches;
+	}
+
+	/**
+	 * Drops the promises to all other peers, as if they were lost. A log that starts
+	 * repeats its stored promise without being asked. The test must not block.
+	 */
+	public void promiseOnly(Predicate<NodeId> peers) {
+		this.mayPromise = peers;
 	}
 
 	/** Abstains in all configurations, until the last one of lost votes is known. */
@@ -76,6 +90,21 @@ public final class Abstention {
 		// The next tick may replace a promise to another node with this node's own
 		// ballot.
 		endWatchIfFounder(core);
+	}
+
+	/** Returns those of the protocol's messages that may be sent. */
+	List<Envelope> sendable(List<Envelope> messages, OmniPaxos core) {
+		if (messages.stream().noneMatch((envelope) -> envelope.message() instanceof Promise)) {
+			return messages;
+		}
+		return messages.stream()
+			.filter((envelope) -> !(envelope.message() instanceof Promise) || votesWith(envelope.to(), core))
+			.toList();
+	}
+
+	/** The peer's answer may have begun the abstention after the promise was made. */
+	private boolean votesWith(NodeId peer, OmniPaxos core) {
+		return this.mayPromise.test(peer) && (!isOpen() || (isApplied() && !core.status().learner()));
 	}
 
 	private void endWatchIfFounder(OmniPaxos core) {

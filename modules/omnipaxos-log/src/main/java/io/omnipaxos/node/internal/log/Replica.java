@@ -401,7 +401,7 @@ public final class Replica {
 	}
 
 	private void handle(Effects effects) {
-		send(effects.messages());
+		send(abstention().sendable(effects.messages(), this.core));
 		this.pieces.read(effects.readings());
 		if (effects.snapshot() != null) {
 			this.snapshots.make(effects.snapshot());

@@ -18,7 +18,6 @@ import io.omnipaxos.core.message.CatchUpMessage.FetchDecided;
 import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.ElectionMessage.Forks;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
-import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.Message;
 import io.omnipaxos.core.message.PrepareMessage;
 import io.omnipaxos.core.message.ReadMessage.ReadProbe;
@@ -103,12 +102,15 @@ final class OlderCopies {
 		exchange.answer(TOPIC, (from, question) -> CompletableFuture
 			.completedFuture(JSON.writeValueAsBytes(reply(from, JSON.readValue(question, Question.class)))));
 		if (storageId != null) {
-			context.replicas().forEach((replica) -> replica.admitOnly(this::admits));
+			for (Replica replica : context.replicas()) {
+				replica.admitOnly((envelope) -> contact(envelope.from()).admits(envelope.message()));
+				replica.abstention().promiseOnly((peer) -> contact(peer).admitsPromise());
+			}
 		}
 	}
 
-	private boolean admits(Envelope envelope) {
-		return this.contacts.computeIfAbsent(envelope.from(), (peer) -> new Contact()).admits(envelope.message());
+	private Contact contact(NodeId peer) {
+		return this.contacts.computeIfAbsent(peer, (unknown) -> new Contact());
 	}
 
 	private Reply reply(NodeId peer, Question question) {
@@ -278,6 +280,12 @@ final class OlderCopies {
 		private long dueNanos = System.nanoTime();
 
 		private int unanswered;
+
+		boolean admitsPromise() {
+			boolean waits = !this.open;
+			this.dropped.compareAndSet(false, waits);
+			return !waits && !this.differs;
+		}
 
 		boolean admits(Message message) {
 			if (this.open || this.differs) {

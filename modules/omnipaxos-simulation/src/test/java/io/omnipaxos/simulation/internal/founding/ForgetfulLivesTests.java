@@ -32,6 +32,11 @@ class ForgetfulLivesTests {
 	}
 
 	@Test
+	void anOlderCopyThatRestartsDoesNotRepeatItsPromiseBeforeThePeerHasAnswered() {
+		assertThat(new ForgetfulLife(107, true, true).live()).isNull();
+	}
+
+	@Test
 	void aLossIsReportedAlthoughItsWitnessStopsBeforeTheOthersHaveCompared() {
 		assertThat(new ForgetfulLife(106, true, true).live()).isNull();
 	}
