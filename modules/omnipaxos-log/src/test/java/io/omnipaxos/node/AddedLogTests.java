@@ -154,6 +154,8 @@ class AddedLogTests {
 		log(1, OLD).setPriority(1);
 		await().until(() -> log(4, OLD).leader().equals(Optional.of(new NodeId(1))));
 		await().until(() -> Objects.requireNonNull(this.nodes.get(4L)).isAwaited(ADDED.name()));
+		// Node 4 needs ticks to ask the leader about its disk, and takes no entry before.
+		resultOf(log(4, OLD).append("consulted"));
 		this.ticks = new CompletableFuture<>();
 		CompletableFuture<Void> held = new CompletableFuture<>();
 		this.scheduler.execute(() -> {
