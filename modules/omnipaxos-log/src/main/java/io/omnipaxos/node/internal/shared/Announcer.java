@@ -17,7 +17,7 @@ final class Announcer {
 	/** A burst does not count, as each of its batches may wait for an answer. */
 	private static final long BURST_NANOS = 100 * BATCH_NANOS;
 
-	/** The time between two announcements in a busy cluster. */
+	/** The time between two announcements in a small, busy cluster. */
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final Announcements announcements;
@@ -72,8 +72,9 @@ final class Announcer {
 	}
 
 	/** Announces what is due, and returns the nanoseconds until it has more to do. */
-	long flush(long now) {
-		long rest = (isBusy(now) && now - this.hurryUntil >= 0) ? this.announcedAt + INTERVAL_NANOS - now : 0;
+	long flush(long now, int instances) {
+		long turn = this.announcedAt + PollPace.stretch(INTERVAL_NANOS, instances);
+		long rest = (now - this.hurryUntil >= 0) ? Math.min(turn - now, this.busyUntil - now) : 0;
 		if (this.due && rest <= 0) {
 			this.due = false;
 			this.announcedAt = now;

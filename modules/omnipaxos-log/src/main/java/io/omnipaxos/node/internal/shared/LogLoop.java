@@ -198,8 +198,8 @@ final class LogLoop extends StorageLoop {
 		appendAndRead(all, batches);
 		all.forEach(this::deliver);
 		all.forEach(this::offerSnapshot);
-		long untilAnnouncement = this.roster.anotherListens() ? this.announcer.flush(System.nanoTime())
-				: Long.MAX_VALUE;
+		long untilAnnouncement = this.roster.anotherListens()
+				? this.announcer.flush(System.nanoTime(), this.roster.size()) : Long.MAX_VALUE;
 		if (!batches.isEmpty()) {
 			this.announcer.appended(began, System.nanoTime());
 		}
@@ -216,7 +216,8 @@ final class LogLoop extends StorageLoop {
 	}
 
 	private long untilPoll(long now) {
-		return this.polledAt + this.pace.pause(this.polledAt, isToldOfWrites(now) && !this.skipped) - now;
+		boolean told = isToldOfWrites(now) && !this.skipped;
+		return this.polledAt + this.pace.pause(this.polledAt, told, this.roster.size()) - now;
 	}
 
 	private boolean isToldOfWrites(long now) {

@@ -53,13 +53,24 @@ final class PollPace {
 	/**
 	 * Returns the nanoseconds between a poll and the next one.
 	 * @param announced whether all other instances announce their writes to this one
+	 * @param instances how many instances run
 	 */
-	long pause(long polledAt, boolean announced) {
+	long pause(long polledAt, boolean announced, int instances) {
 		Long latest = this.waits.floor(Long.MAX_VALUE);
 		long waiting = (latest != null) ? Math.max(EXPECTING_NANOS, (polledAt - latest) / 10) : MAX_NANOS;
 		long longest = announced ? ANNOUNCED_NANOS : Math.min(MAX_NANOS, waiting);
+		long shortest = stretch(MIN_NANOS, instances);
 		return (this.found.size() < SAMPLES) ? longest
-				: Math.min(longest, Math.max(MIN_NANOS, (polledAt - this.found.getFirst()) / (2 * SAMPLES)));
+				: Math.min(longest, Math.max(shortest, (polledAt - this.found.getFirst()) / (2 * SAMPLES)));
+	}
+
+	/**
+	 * Doubles a pause of a busy cluster from six instances on, and triples it from nine.
+	 * Each poll and announcement makes all of them read, which would otherwise cost the
+	 * database more than the appends do.
+	 */
+	static long stretch(long pause, int instances) {
+		return pause * Math.max(1, Math.min(instances / 3, 3));
 	}
 
 }

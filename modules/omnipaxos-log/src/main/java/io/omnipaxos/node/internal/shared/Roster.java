@@ -54,6 +54,8 @@ final class Roster {
 
 	private volatile Absences absences = Absences.NONE;
 
+	private volatile int size = 1;
+
 	private volatile boolean anotherListens;
 
 	private volatile boolean allListen;
@@ -87,6 +89,7 @@ final class Roster {
 		report(this.instances, found);
 		this.instances = found;
 		this.validUntil = leaseEnd;
+		this.size = 1 + (int) others().count();
 		this.anotherListens = others().anyMatch((other) -> other.facts().containsKey(LISTENS));
 		this.allListen = listens && others().allMatch((other) -> other.facts().containsKey(LISTENS));
 		tellLogs();
@@ -141,6 +144,11 @@ final class Roster {
 	boolean awaits(String log, List<Entry> entries) {
 		Instances others = this.logs.get(log);
 		return others != null && others.await(entries);
+	}
+
+	/** Returns how many instances were running at the last renewal. For any thread. */
+	int size() {
+		return this.size;
 	}
 
 	/** Returns whether this instance has to announce its writes. For any thread. */

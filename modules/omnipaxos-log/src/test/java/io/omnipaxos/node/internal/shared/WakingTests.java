@@ -68,14 +68,14 @@ class WakingTests {
 		long later = 60_000 * MILLI;
 		for (int i = 0; i < 1000; i++) {
 			this.announcer.found(new News(true, 0), later);
-			this.announcer.flush(later);
+			this.announcer.flush(later, 3);
 		}
 
 		assertThat(this.sent).hasValue(100);
-		assertThat(this.announcer.flush(later + MILLI)).isEqualTo(49 * MILLI);
-		assertThat(this.announcer.flush(later + 50 * MILLI)).isEqualTo(Long.MAX_VALUE);
+		assertThat(this.announcer.flush(later + MILLI, 3)).isEqualTo(49 * MILLI);
+		assertThat(this.announcer.flush(later + 50 * MILLI, 3)).isEqualTo(Long.MAX_VALUE);
 		assertThat(this.announcer.isBusy(later + 50 * MILLI)).isFalse();
-		this.announcer.flush(2 * later);
+		this.announcer.flush(2 * later, 3);
 		assertThat(this.sent).hasValue(101);
 	}
 
@@ -95,12 +95,37 @@ class WakingTests {
 	@Test
 	void aFloodOfOthersDelaysAnAnnouncementUnlessACallerWaitsForAnAnswer() {
 		this.announcer.found(new News(true, 200), MILLI);
-		this.announcer.flush(MILLI);
+		this.announcer.flush(MILLI, 3);
 		assertThat(this.sent).hasValue(0);
 
 		this.announcer.hurry(MILLI);
-		this.announcer.flush(MILLI);
+		this.announcer.flush(MILLI, 3);
 
+		assertThat(this.sent).hasValue(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 18, 10", "5, 18, 10", "6, 9, 20", "9, 6, 30", "40, 6, 30" })
+	void aLargerBusyClusterAnnouncesAndPollsLessOften(int instances, int announcements, int pollMillis) {
+		PollPace pace = new PollPace();
+		pace.found(8, 0);
+
+		for (long now = MILLI; now <= 900 * MILLI; now += MILLI) {
+			this.announcer.found(new News(true, 200), now);
+			this.announcer.flush(now, instances);
+		}
+
+		assertThat(this.sent.get()).isEqualTo(announcements);
+		assertThat(pace.pause(0, false, instances)).isEqualTo(pollMillis * MILLI);
+	}
+
+	@Test
+	void aLargeClusterAnnouncesItsLastAppendOnceItIsNoLongerBusy() {
+		this.announcer.found(new News(true, 200), 0);
+
+		assertThat(this.announcer.flush(0, 10)).isEqualTo(50 * MILLI);
+		assertThat(this.sent).hasValue(0);
+		this.announcer.flush(50 * MILLI, 10);
 		assertThat(this.sent).hasValue(1);
 	}
 
@@ -109,15 +134,15 @@ class WakingTests {
 		PollPace pace = new PollPace();
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		pace.expect(new CompletableFuture<>(), -2000 * MILLI);
-		assertThat(pace.pause(0, false)).isEqualTo(150 * MILLI);
+		assertThat(pace.pause(0, false, 3)).isEqualTo(150 * MILLI);
 
 		pace.expect(result, MILLI);
 
-		assertThat(pace.pause(0, false)).isEqualTo(2 * MILLI);
-		assertThat(pace.pause(101 * MILLI, false)).isEqualTo(10 * MILLI);
-		assertThat(pace.pause(0, true)).isEqualTo(1000 * MILLI);
+		assertThat(pace.pause(0, false, 3)).isEqualTo(2 * MILLI);
+		assertThat(pace.pause(101 * MILLI, false, 3)).isEqualTo(10 * MILLI);
+		assertThat(pace.pause(0, true, 3)).isEqualTo(1000 * MILLI);
 		result.complete(null);
-		assertThat(pace.pause(101 * MILLI, false)).isEqualTo(150 * MILLI);
+		assertThat(pace.pause(101 * MILLI, false, 3)).isEqualTo(150 * MILLI);
 	}
 
 	@ParameterizedTest
@@ -141,7 +166,7 @@ class WakingTests {
 		PollPace pace = new PollPace();
 		pace.found(8, 0);
 
-		assertThat(pace.pause(0, true)).isEqualTo(10 * MILLI);
+		assertThat(pace.pause(0, true, 3)).isEqualTo(10 * MILLI);
 	}
 
 }
