@@ -66,7 +66,7 @@ final class PollPace {
 
 	/**
 	 * Doubles a pause of a busy cluster from six instances on, and triples it from nine.
-	 * Each poll and announcement makes all of them read, which would otherwise cost the
+	 * Every instance polls, and reads after each announcement. That could cost the
 	 * database more than the appends do.
 	 */
 	static long stretch(long pause, int instances) {
