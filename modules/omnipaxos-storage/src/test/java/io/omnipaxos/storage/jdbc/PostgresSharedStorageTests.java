@@ -62,6 +62,24 @@ class PostgresSharedStorageTests {
 	}
 
 	@Test
+	void failuresThatAPoolerCausesNameItsSettings() {
+		try (KeptConnection kept = new KeptConnection(this.dataSource)) {
+			assertThatThrownBy(() -> kept.read("Reading", (open) -> open.change("execute of_another_session")))
+				.hasMessageContaining("prepareThreshold=0");
+			assertThatThrownBy(() -> kept.read("Reading", (open) -> {
+				open.change("prepare twice as select 1");
+				return open.change("prepare twice as select 1");
+			})).hasMessageContaining("prepareThreshold=0");
+			assertThatThrownBy(() -> kept.read("Reading", (open) -> {
+				open.connection().setNetworkTimeout(Runnable::run, 50);
+				return open.rows("select pg_sleep(5)", (row) -> true);
+			})).hasMessageContaining("its pool is smaller");
+			assertThatThrownBy(() -> kept.read("Reading", (open) -> open.change("nonsense")))
+				.hasMessageNotContaining("pooler");
+		}
+	}
+
+	@Test
 	void anAppendSkipsAPositionThatIsBeingWrittenAndTheNextOneFillsItsGap() throws SQLException {
 		this.other.setAutoCommit(false);
 		SharedBatches.append(KeptConnection.Session.of(new LentConnection(this.other)),
