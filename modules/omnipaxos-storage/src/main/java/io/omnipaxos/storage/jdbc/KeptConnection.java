@@ -1,6 +1,5 @@
 package io.omnipaxos.storage.jdbc;
 
-import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -128,21 +127,11 @@ final class KeptConnection implements AutoCloseable {
 						"%s: a table is missing. %s (%s)".formatted(what, remedy, failure.getMessage()), failure);
 			}
 		}
-		String advice = (open != null && open.sql() == SharedSql.POSTGRESQL) ? adviceForPooler(failure) : "";
+		String advice = (open != null && open.sql() == SharedSql.POSTGRESQL) ? SqlFailures.adviceForPooler(failure)
+				: "";
 		String message = "%s: %s%s".formatted(what, SqlFailures.reasonOf(failure), advice);
 		return SqlFailures.isPassing(failure) ? new StorageUnavailableException(message, failure)
 				: new StorageException(message, failure);
-	}
-
-	/** A pooler in transaction mode causes failures that look like the database's. */
-	private static String adviceForPooler(SQLException failure) {
-		if (failure.getCause() instanceof SocketTimeoutException) {
-			return ". Behind a pooler such as PgBouncer, check whether its pool is smaller than those of all"
-					+ " instances together";
-		}
-		// A prepared statement exists already, or does not exist.
-		return ("42P05".equals(failure.getSQLState()) || "26000".equals(failure.getSQLState()))
-				? ". Behind a pooler such as PgBouncer, add prepareThreshold=0 to the URL" : "";
 	}
 
 	private static String remedyForMissingTable(Session open, SQLException failure) {

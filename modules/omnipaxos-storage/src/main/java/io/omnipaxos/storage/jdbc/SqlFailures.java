@@ -1,6 +1,7 @@
 package io.omnipaxos.storage.jdbc;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -121,6 +122,17 @@ final class SqlFailures {
 		String state = failure.getSQLState();
 		return state != null && (MISSING_TABLE.contains(state)
 				|| MISSING_TABLE_CODES.contains(state + "/" + failure.getErrorCode()));
+	}
+
+	/** A pooler in transaction mode causes failures that look like the database's. */
+	static String adviceForPooler(SQLException failure) {
+		if (failure.getCause() instanceof SocketTimeoutException) {
+			return ". Behind a pooler such as PgBouncer, check whether its pool is smaller than those of all"
+					+ " instances together";
+		}
+		// A prepared statement exists already, or does not exist.
+		return ("42P05".equals(failure.getSQLState()) || "26000".equals(failure.getSQLState()))
+				? ". Behind a pooler such as PgBouncer, add prepareThreshold=0 to the URL" : "";
 	}
 
 	/** Returns an exception with the failed operation and, if known, the remedy. */
