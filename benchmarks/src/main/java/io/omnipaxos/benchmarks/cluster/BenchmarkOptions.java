@@ -44,7 +44,7 @@ final class BenchmarkOptions {
 	private static final OptionSpec<Integer> DELAY = number("delay",
 			"Milliseconds by which messages between nodes are delayed, each way", 0);
 
-	private static final OptionSpec<Integer> SECONDS = number("seconds", "Seconds to measure", 10);
+	private static final OptionSpec<Integer> SECONDS = number("seconds", "Seconds to measure each load in a round", 10);
 
 	private static final OptionSpec<Integer> COMPILATION = number("compilation",
 			"Seconds of load on new processes before everything else, so that their code is compiled", 20);
@@ -52,17 +52,11 @@ final class BenchmarkOptions {
 	private static final OptionSpec<Integer> WARMUP = number("warmup", "Seconds to warm up before each measurement", 5);
 
 	private static final OptionSpec<Integer> ROUNDS = number("rounds",
-			"Number of rounds in which all systems are measured", 3);
+			"Rounds of all loads, which follow each other in the same processes", 3);
 
 	private static final OptionSpec<Integer> ENTRY_BYTES = number("entry-bytes", "Size of an entry in bytes", 128);
 
-	private static final OptionSpec<Integer> NODES = number("nodes", "Nodes of each cluster", 3);
-
-	private static final OptionSpec<Integer> INSTANCES = numbers("instances",
-			"Instances of omnipaxos-database, which share the concurrent appends", 1, 3, 10);
-
-	private static final OptionSpec<Integer> COMMIT_DELAYS = numbers("commit-delays",
-			"Milliseconds by which the database of omnipaxos-database and plain-inserts delays its flushes", 0, 5);
+	private static final OptionSpec<Integer> NODES = numbers("nodes", "Sizes of the clusters", 3);
 
 	private static final OptionSpec<String> DIRECTORY = PARSER
 		.accepts("directory", "Directory for the nodes' data, on the disk to be measured")
@@ -93,6 +87,9 @@ final class BenchmarkOptions {
 		BenchmarkOptions options = new BenchmarkOptions(PARSER.parse(args));
 		if (options.delay().isNegative()) {
 			throw new IllegalArgumentException("--delay must not be negative");
+		}
+		if (options.seconds() < 1 || options.rounds() < 1) {
+			throw new IllegalArgumentException("--seconds and --rounds must be at least 1");
 		}
 		for (SystemKind kind : options.systems()) {
 			if (!options.suit(kind)) {
@@ -180,17 +177,8 @@ final class BenchmarkOptions {
 		return this.set.valueOf(ENTRY_BYTES);
 	}
 
-	int nodes() {
-		return this.set.valueOf(NODES);
-	}
-
-	List<Integer> instances() {
-		return this.set.valuesOf(INSTANCES);
-	}
-
-	/** Returns the delays of commits, in milliseconds. */
-	List<Integer> commitDelays() {
-		return this.set.valuesOf(COMMIT_DELAYS);
+	List<Integer> nodes() {
+		return this.set.valuesOf(NODES);
 	}
 
 	Path directory() {

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
+import io.omnipaxos.benchmarks.system.NodeSettings;
 import io.omnipaxos.benchmarks.system.SystemKind;
 import joptsimple.OptionException;
 import org.slf4j.Logger;
@@ -16,9 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Loads clusters of three processes, one system after the other, in several rounds, and
- * prints a table. The load is generated in the processes of the nodes. Systems that share
- * a database get a second table, from {@link DatabaseBenchmark}.
+ * Loads clusters of processes, one system after the other, and prints a table. The load
+ * is generated in the processes of the nodes.
  */
 public final class ClusterBenchmark {
 
@@ -42,15 +43,10 @@ public final class ClusterBenchmark {
 				System.out.println(BenchmarkOptions.help());
 				return;
 			}
-			if (!options.systems().stream().allMatch((kind) -> kind.sharesDatabase() && kind.isAvailable())) {
-				ResultTable table = new ResultTable(new ClusterBenchmark(options).run());
-				System.out.println(table.markdown());
-				if (options.isWantedByThread()) {
-					System.out.println(table.threads());
-				}
-			}
-			if (options.systems().stream().anyMatch((kind) -> kind.sharesDatabase() && kind.isAvailable())) {
-				System.out.println(new DatabaseBenchmark(options).run().markdown());
+			ResultTable table = new ResultTable(new ClusterBenchmark(options).run());
+			System.out.println(table.markdown());
+			if (options.isWantedByThread()) {
+				System.out.println(table.threads());
 			}
 		}
 		catch (OptionException | IllegalArgumentException ex) {
@@ -60,74 +56,103 @@ public final class ClusterBenchmark {
 		}
 	}
 
-	/** Measures all systems with a leader, in all rounds. */
 	List<Measurement> run() throws IOException, InterruptedException {
 		List<Measurement> measurements = new ArrayList<>();
-		for (int round = 1; round <= this.options.rounds(); round++) {
-			for (SystemKind kind : this.options.systems()) {
-				if (!kind.isAvailable()) {
-					System.err.printf("%s is not installed here%n", kind.title());
-				}
-				else if (!kind.sharesDatabase()) {
-					measure(kind, round, measurements);
-				}
+		for (SystemKind kind : this.options.systems()) {
+			if (!kind.isAvailable()) {
+				System.err.printf("%s is not installed here%n", kind.title());
+				continue;
+			}
+			for (int size : (kind == SystemKind.PLAIN_INSERTS) ? List.of(1) : this.options.nodes()) {
+				measurements.addAll(startAndMeasure(kind, size));
 			}
 		}
 		return measurements;
 	}
 
 	/** Handles the failure of a system, so that the results of the others are printed. */
-	private void measure(SystemKind kind, int round, List<Measurement> measurements)
-			throws IOException, InterruptedException {
+	private List<Measurement> startAndMeasure(SystemKind kind, int size) throws IOException, InterruptedException {
 		Path directory = Files.createTempDirectory(this.options.directory(), kind.option() + "-");
-		List<String> jvmOptions = this.options.jvmOptions(directory);
-		try (ClusterProcesses cluster = new ClusterProcesses(kind, this.options.nodes(), 0, this.options.delay(),
-				directory, jvmOptions)) {
-			NodeProcess leader = cluster.leader();
-			letBeCompiled(kind, cluster, leader);
-			for (Operation operation : this.options.operations()) {
-				for (int outstanding : this.options.outstanding()) {
-					leader = leader.leads() ? leader : cluster.leader();
-					Measurement measurement = new ClusterLoad(cluster, loaded(cluster, leader), this.flushes).measure(
-							kind, operation, workload(outstanding), this.options.warmupSeconds(),
-							this.options.seconds());
-					boolean counts = leader.leads();
-					if (counts) {
-						measurements.add(measurement);
-					}
-					System.err.printf("round %s%s: %s%n", round,
-							counts ? "" : ", not counted, because the leader has changed",
-							ResultTable.line(measurement));
-				}
+		List<String> jvmOptions = new ArrayList<>(this.options.jvmOptions(directory));
+		List<Measurement> measurements;
+		try (SharedDatabase database = kind.sharesDatabase() ? new SharedDatabase(directory.resolve("postgresql"))
+				: null) {
+			if (database != null) {
+				jvmOptions.add("-D%s=%s".formatted(NodeSettings.SHARED_DATABASE, database.url()));
+			}
+			try (ClusterProcesses cluster = new ClusterProcesses(kind, size, 0, this.options.delay(), directory,
+					jvmOptions)) {
+				measurements = measure(kind, cluster);
 			}
 		}
 		catch (IllegalStateException | UncheckedIOException ex) {
 			LOGGER.error("{} failed. Its files are kept in {}", kind.title(), directory, ex);
-			return;
+			return List.of();
 		}
 		if (!this.options.keep()) {
 			FileSystemUtils.deleteRecursively(directory);
 		}
+		return measurements;
 	}
 
-	private void letBeCompiled(SystemKind kind, ClusterProcesses cluster, NodeProcess leader) throws IOException {
+	private List<Measurement> measure(SystemKind kind, ClusterProcesses cluster)
+			throws IOException, InterruptedException {
+		if (!kind.sharesDatabase()) {
+			cluster.leader();
+		}
+		letBeCompiled(kind, cluster);
+		List<ClusterLoad> loads = loads(cluster);
+		for (int round = 1; round <= this.options.rounds(); round++) {
+			for (ClusterLoad load : loads) {
+				load.run(loaded(kind, cluster), this.options.warmupSeconds(), this.options.seconds());
+				System.err.printf("after round %s: %s%n", round, ResultTable.line(load.result(kind)));
+			}
+		}
+		return loads.stream().map((load) -> load.result(kind)).toList();
+	}
+
+	/**
+	 * Each load runs briefly first, because a JVM discards compiled code when that takes
+	 * a branch for the first time. The heaviest ones then get it compiled soonest.
+	 */
+	private void letBeCompiled(SystemKind kind, ClusterProcesses cluster) throws IOException, InterruptedException {
 		int seconds = this.options.compilationSeconds() / this.options.operations().size();
 		if (seconds == 0) {
 			return;
 		}
-		Workload heaviest = workload(Collections.max(this.options.outstanding()));
+		for (ClusterLoad load : loads(cluster)) {
+			load.run(loaded(kind, cluster), 0, 1);
+		}
 		for (Operation operation : this.options.operations()) {
-			new ClusterLoad(cluster, loaded(cluster, leader), this.flushes).measure(kind, operation, heaviest, 0,
+			load(cluster, operation, Collections.max(this.options.outstanding())).run(loaded(kind, cluster), 0,
 					seconds);
 		}
 	}
 
-	private List<NodeProcess> loaded(ClusterProcesses cluster, NodeProcess leader) {
-		return this.options.isAtAllNodes() ? cluster.nodes() : List.of(leader);
+	private List<ClusterLoad> loads(ClusterProcesses cluster) {
+		return this.options.operations()
+			.stream()
+			.flatMap((operation) -> this.options.outstanding()
+				.stream()
+				.map((callers) -> load(cluster, operation, callers)))
+			.toList();
 	}
 
-	private Workload workload(int outstanding) {
-		return new Workload(this.options.nodes(), outstanding, this.options.entryBytes());
+	private ClusterLoad load(ClusterProcesses cluster, Operation operation, int callers) {
+		return new ClusterLoad(cluster, operation,
+				new Workload(cluster.nodes().size(), callers, this.options.entryBytes()), this.flushes);
+	}
+
+	private List<NodeProcess> loaded(SystemKind kind, ClusterProcesses cluster) throws InterruptedException {
+		if (kind.sharesDatabase()) {
+			return cluster.nodes();
+		}
+		List<NodeProcess> leaders = cluster.nodes().stream().filter(NodeProcess::leads).toList();
+		if (this.options.isAtAllNodes()) {
+			// The worst seconds of a single caller must not depend on which node leads.
+			return cluster.nodes().stream().sorted(Comparator.comparing(leaders::contains)).toList();
+		}
+		return (leaders.size() == 1) ? leaders : List.of(cluster.leader());
 	}
 
 }

@@ -13,19 +13,23 @@ import io.omnipaxos.benchmarks.system.SystemKind;
 import org.HdrHistogram.Histogram;
 
 /**
- * One measurement of a cluster. The concurrent requests are divided among some of its
- * nodes, as if each client stayed with one of them. If there are fewer requests than
+ * The rounds of one load on a cluster. The concurrent requests are divided among some of
+ * its nodes, as if each client stayed with one of them. If there are fewer requests than
  * nodes, these take turns of equal length.
  */
 final class ClusterLoad {
 
 	private final ClusterProcesses cluster;
 
-	private final List<NodeProcess> loaded;
+	private final Operation operation;
+
+	private final Workload workload;
 
 	private final DiskFlushes disk;
 
 	private final Histogram latencies = new Histogram(2);
+
+	private final List<List<Long>> rounds = new ArrayList<>();
 
 	private double seconds;
 
@@ -37,9 +41,10 @@ final class ClusterLoad {
 
 	private OptionalDouble flushes = OptionalDouble.empty();
 
-	ClusterLoad(ClusterProcesses cluster, List<NodeProcess> loaded, DiskFlushes disk) {
+	ClusterLoad(ClusterProcesses cluster, Operation operation, Workload workload, DiskFlushes disk) {
 		this.cluster = cluster;
-		this.loaded = loaded;
+		this.operation = operation;
+		this.workload = workload;
 		this.disk = disk;
 	}
 
@@ -52,29 +57,43 @@ final class ClusterLoad {
 			.toList();
 	}
 
-	/** Runs the load. The turns share the times, which are rounded up to seconds. */
-	Measurement measure(SystemKind kind, Operation operation, Workload workload, int warmupSeconds, int measuredSeconds)
-			throws IOException {
-		List<List<Integer>> turns = turns(workload.outstanding(), this.loaded.size());
+	/** Runs a round. The turns share the times, which are rounded up to seconds. */
+	void run(List<NodeProcess> loaded, int warmupSeconds, int measuredSeconds) throws IOException {
+		List<Long> round = new ArrayList<>();
+		List<List<Integer>> turns = turns(this.workload.outstanding(), loaded.size());
 		int warmup = (warmupSeconds + turns.size() - 1) / turns.size();
 		int measured = (measuredSeconds + turns.size() - 1) / turns.size();
-		String order = (operation == Operation.READ) ? Protocol.READ : Protocol.RUN;
+		String order = (this.operation == Operation.READ) ? Protocol.READ : Protocol.RUN;
 		for (List<Integer> shares : turns) {
 			List<NodeProcess> busy = new ArrayList<>();
 			for (int i = 0; i < shares.size(); i++) {
 				if (shares.get(i) > 0) {
-					NodeProcess node = this.loaded.get(i);
-					node.order(
-							"%s %s %s %s %s".formatted(order, shares.get(i), workload.entryBytes(), warmup, measured));
+					NodeProcess node = loaded.get(i);
+					node.order("%s %s %s %s %s".formatted(order, shares.get(i), this.workload.entryBytes(), warmup,
+							measured));
 					busy.add(node);
 				}
 			}
 			busy.forEach((node) -> node.await(Protocol.MEASURING, warmup));
-			countCosts(() -> busy.forEach((node) -> node.await(Protocol.MEASURED, measured)));
+			countCosts(() -> round.addAll(awaitSeconds(busy, measured)));
 			collectResults(busy);
 		}
-		return new Measurement(kind, operation, workload, Sample.of(this.latencies, this.seconds, this.failures),
+		this.rounds.add(round);
+	}
+
+	/** Returns the result of all rounds so far. */
+	Measurement result(SystemKind kind) {
+		return new Measurement(kind, this.operation, this.workload,
+				Sample.of(this.latencies, this.seconds, this.failures), new Rounds(List.copyOf(this.rounds)),
 				this.cpu.toNanos() / 1e9, this.flushes, this.threads);
+	}
+
+	/** Returns what the nodes have completed together, in each second. */
+	private static List<Long> awaitSeconds(List<NodeProcess> busy, int seconds) {
+		List<String[]> counts = busy.stream().map((node) -> node.await(Protocol.MEASURED, seconds).split(" ")).toList();
+		return IntStream.range(0, seconds)
+			.mapToObj((second) -> counts.stream().mapToLong((node) -> Long.parseLong(node[second])).sum())
+			.toList();
 	}
 
 	private void countCosts(Runnable wait) throws IOException {

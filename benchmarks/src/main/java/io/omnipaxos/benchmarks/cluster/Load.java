@@ -1,5 +1,6 @@
 package io.omnipaxos.benchmarks.cluster;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -59,6 +60,11 @@ final class Load {
 	/** Starts to record latencies. */
 	void measure() {
 		this.latencies = new AtomicHistogram(HIGHEST_NANOS, DIGITS);
+	}
+
+	/** Returns the number of recorded latencies. */
+	long completed() {
+		return Objects.requireNonNull(this.latencies, "Nothing is measured").getTotalCount();
 	}
 
 	/** Stops recording, and returns the latencies in nanoseconds. */

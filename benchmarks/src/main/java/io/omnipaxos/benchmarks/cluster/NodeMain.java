@@ -121,15 +121,22 @@ public final class NodeMain {
 	private void run(Operation operation, int[] order) throws InterruptedException {
 		Load load = new Load(this.system, operation, order[0], order[1]);
 		load.start();
-		pause(order[2]);
+		pause(System.nanoTime(), order[2]);
 		long failuresBefore = load.failures();
 		this.answers.println(Protocol.MEASURING);
 		load.measure();
 		long began = System.nanoTime();
-		pause(order[3]);
+		StringBuilder eachSecond = new StringBuilder();
+		long before = 0;
+		for (int second = 1; second <= order[3]; second++) {
+			pause(began, second);
+			long completed = load.completed();
+			eachSecond.append(' ').append(completed - before);
+			before = completed;
+		}
 		this.recorded = load.measured();
 		double seconds = (System.nanoTime() - began) / 1e9;
-		this.answers.println(Protocol.MEASURED);
+		this.answers.println(Protocol.MEASURED + eachSecond);
 		long failures = load.failures() - failuresBefore;
 		load.stop();
 		this.answers.println(Protocol.RESULT + " " + Sample.of(this.recorded, seconds, failures).format());
@@ -180,8 +187,8 @@ public final class NodeMain {
 		}).join();
 	}
 
-	private static void pause(int seconds) throws InterruptedException {
-		long until = System.nanoTime() + seconds * 1_000_000_000L;
+	private static void pause(long since, int seconds) throws InterruptedException {
+		long until = since + seconds * 1_000_000_000L;
 		for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
 			TimeUnit.NANOSECONDS.sleep(left);
 		}

@@ -31,7 +31,7 @@ final class Protocol {
 	/** Answer: the measurement has started. */
 	static final String MEASURING = "measuring";
 
-	/** Answer: the measurement has ended. */
+	/** Answer: the measurement has ended. The requests of each second follow. */
 	static final String MEASURED = "measured";
 
 	/** Answer: a {@link Sample}. */

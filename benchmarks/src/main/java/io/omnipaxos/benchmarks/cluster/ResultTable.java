@@ -1,23 +1,23 @@
 package io.omnipaxos.benchmarks.cluster;
 
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.benchmarks.system.SystemKind;
-
-/** Prints measurements in Markdown, with the best round of each system and workload. */
+/** Prints measurements in Markdown. */
 final class ResultTable {
 
 	private static final String HEAD = """
-			| system | durable | operation | K | per second | p50 us | p99 us | p99.9 us | CPU s per million | flushes/s | failed |
-			|---|---|---|--:|--:|--:|--:|--:|--:|--:|--:|
+			| system | nodes | durable | operation | callers | per second | rounds | worst 5 s | p50 ms | p99 ms | CPU us | flushes/s | failed |
+			|---|--:|---|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|
 			""";
 
 	private static final String THREADS_HEAD = """
-			| system | operation | K | CPU us for each, by thread |
+			| system | operation | callers | CPU us for each, by thread |
 			|---|---|--:|---|
 			""";
 
@@ -28,43 +28,38 @@ final class ResultTable {
 	}
 
 	String markdown() {
-		return best().map(ResultTable::line).collect(Collectors.joining("\n", HEAD, "\n"));
+		return rows().map(ResultTable::line).collect(Collectors.joining("\n", HEAD, "\n"));
 	}
 
 	/** Returns the processor times for the same rows. */
 	String threads() {
-		return best()
-			.map((best) -> "| %s | %s | %s | %s |".formatted(best.kind().title(), best.operation(),
-					best.workload().outstanding(), best.threads().perEntry(best.sample().entries())))
+		return rows()
+			.map((row) -> "| %s | %s | %s | %s |".formatted(row.kind().title(), row.operation(),
+					row.workload().outstanding(), row.threads().perEntry(row.sample().entries())))
 			.collect(Collectors.joining("\n", THREADS_HEAD, "\n"));
 	}
 
-	private Stream<Measurement> best() {
+	private Stream<Measurement> rows() {
 		return this.measurements.stream()
-			.map(this::best)
-			.distinct()
-			.sorted(Comparator.comparing((Measurement best) -> !best.kind().isDurable())
+			.sorted(Comparator.comparing((Measurement row) -> !row.kind().isDurable())
 				.thenComparing(Measurement::operation)
-				.thenComparing((best) -> best.workload().outstanding())
-				.thenComparing((best) -> -best.sample().perSecond()));
+				.thenComparing((row) -> row.workload().outstanding())
+				.thenComparing((row) -> -row.sample().perSecond()));
 	}
 
-	private Measurement best(Measurement like) {
-		return this.measurements.stream()
-			.filter((other) -> other.kind() == like.kind() && other.operation() == like.operation()
-					&& other.workload().equals(like.workload()))
-			.max(Comparator.comparingDouble((other) -> other.sample().perSecond()))
-			.orElseThrow();
+	static String line(Measurement row) {
+		Sample sample = row.sample();
+		DoubleSummaryStatistics rounds = row.rounds().rates();
+		return String.format(Locale.ROOT,
+				"| %s | %d | %s | %s | %d | %,.0f | %,.0f to %,.0f | %s | %,.1f | %,.1f | %,.1f | %s | %d |",
+				row.kind().title(), row.workload().nodes(), row.kind().isDurable() ? "yes" : "no", row.operation(),
+				row.workload().outstanding(), sample.perSecond(), rounds.getMin(), rounds.getMax(),
+				rate(row.rounds().worstFiveSeconds()), sample.p50() / 1e3, sample.p99() / 1e3, row.cpuPerEntry(),
+				rate(row.flushesPerSecond()), sample.failures());
 	}
 
-	static String line(Measurement measurement) {
-		Sample sample = measurement.sample();
-		String flushes = measurement.flushesPerSecond().isPresent()
-				? String.format(Locale.ROOT, "%,.0f", measurement.flushesPerSecond().getAsDouble()) : "?";
-		return String.format(Locale.ROOT, "| %s | %s | %s | %d | %,.0f | %,.0f | %,.0f | %,.0f | %,.1f | %s | %d |",
-				measurement.kind().title(), measurement.kind().isDurable() ? "yes" : "no", measurement.operation(),
-				measurement.workload().outstanding(), sample.perSecond(), sample.p50(), sample.p99(), sample.p999(),
-				measurement.cpuPerEntry(), flushes, sample.failures());
+	private static String rate(OptionalDouble perSecond) {
+		return perSecond.isPresent() ? String.format(Locale.ROOT, "%,.0f", perSecond.getAsDouble()) : "?";
 	}
 
 }

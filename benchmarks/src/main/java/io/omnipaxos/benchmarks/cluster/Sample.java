@@ -11,14 +11,13 @@ import org.HdrHistogram.Histogram;
  * @param seconds duration
  * @param p50 median latency, in microseconds
  * @param p99 99th percentile of the latency, in microseconds
- * @param p999 99.9th percentile of the latency, in microseconds
  * @param failures number of appends that failed and were repeated
  */
-record Sample(long entries, double seconds, double p50, double p99, double p999, long failures) {
+record Sample(long entries, double seconds, double p50, double p99, long failures) {
 
 	static Sample of(Histogram nanos, double seconds, long failures) {
 		return new Sample(nanos.getTotalCount(), seconds, nanos.getValueAtPercentile(50) / 1e3,
-				nanos.getValueAtPercentile(99) / 1e3, nanos.getValueAtPercentile(99.9) / 1e3, failures);
+				nanos.getValueAtPercentile(99) / 1e3, failures);
 	}
 
 	double perSecond() {
@@ -26,12 +25,12 @@ record Sample(long entries, double seconds, double p50, double p99, double p999,
 	}
 
 	String format() {
-		return "%s %s %s %s %s %s".formatted(this.entries, this.seconds, this.p50, this.p99, this.p999, this.failures);
+		return "%s %s %s %s %s".formatted(this.entries, this.seconds, this.p50, this.p99, this.failures);
 	}
 
 	static Sample parse(String text) {
 		double[] values = Arrays.stream(text.strip().split(" ")).mapToDouble(Double::parseDouble).toArray();
-		return new Sample((long) values[0], values[1], values[2], values[3], values[4], (long) values[5]);
+		return new Sample((long) values[0], values[1], values[2], values[3], (long) values[4]);
 	}
 
 }

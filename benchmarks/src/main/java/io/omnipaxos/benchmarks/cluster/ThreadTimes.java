@@ -24,9 +24,6 @@ record ThreadTimes(Map<String, Long> nanos) {
 
 	private static final Path PROCESSES = Path.of("/proc");
 
-	/** What remains of {@code C1 CompilerThread0} and {@code C2 CompilerThread0}. */
-	private static final String COMPILER = "C CompilerThre";
-
 	/** Smaller shares are not printed. */
 	private static final double LEAST_SHARE = 0.01;
 
@@ -79,15 +76,6 @@ record ThreadTimes(Map<String, Long> nanos) {
 		Map<String, Long> sum = new TreeMap<>(this.nanos);
 		other.nanos.forEach((name, more) -> sum.merge(name, more, Long::sum));
 		return new ThreadTimes(sum);
-	}
-
-	/** Returns the seconds in which the JVMs have compiled code. */
-	double compilerSeconds() {
-		return this.nanos.entrySet()
-			.stream()
-			.filter((thread) -> thread.getKey().contains(COMPILER))
-			.mapToLong(Map.Entry::getValue)
-			.sum() / 1e9;
 	}
 
 	/** Returns the microseconds per entry, in descending order. */

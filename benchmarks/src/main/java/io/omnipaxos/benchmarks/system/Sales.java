@@ -10,7 +10,7 @@ import io.omnipaxos.node.state.Command;
 /** Number of sales for each product. */
 class Sales {
 
-	private static final int PRODUCTS = Integer.getInteger("products", 1000);
+	private static final int PRODUCTS = 1000;
 
 	private static final AtomicLong SOLD = new AtomicLong();
 

@@ -31,6 +31,9 @@ class ClusterBenchmarkTests {
 		assertThat(measurements).allSatisfy((measurement) -> {
 			assertThat(measurement.sample().entries()).isPositive();
 			assertThat(measurement.sample().failures()).isZero();
+			assertThat(measurement.rounds().completed().get(0)).hasSize(3);
+			assertThat(measurement.rounds().rates().getAverage()).isPositive()
+				.isLessThanOrEqualTo(measurement.sample().entries() / 3.0);
 			assertThat(measurement.cpuSeconds()).isPositive();
 		});
 		assertThat(new ResultTable(measurements).markdown().lines().count()).isEqualTo(4);

@@ -21,12 +21,6 @@ class ThreadTimesTests {
 	}
 
 	@Test
-	@EnabledOnOs(OS.LINUX)
-	void knowsTheTimeOfTheCompilers() {
-		assertThat(ThreadTimes.of(Stream.of(ProcessHandle.current())).compilerSeconds()).isPositive();
-	}
-
-	@Test
 	void tellsWhatWasAddedForEachEntryTheLongestFirst() {
 		ThreadTimes before = new ThreadTimes(Map.of("log", 1_000L, "ended", 5_000L));
 		ThreadTimes after = new ThreadTimes(Map.of("log", 41_000L, "GC Thread", 60_000L, "idle", 10L));
