@@ -202,7 +202,7 @@ public final class PeerStreams implements Transport {
 		boolean found = !directory.addressesOf(peer).isEmpty();
 		// Discovery finds it as soon as it runs.
 		if (!found && !directory.isFound()) {
-			logger.warn("The address of {} is not known, so it gets no messages. Add the node again with its address",
+			logger.warn("The address of {} is not known, so it gets no messages. Start it, or add it with its address",
 					peer);
 		}
 		return found;

@@ -67,6 +67,20 @@ class ComingAndGoingTests {
 	}
 
 	@Test
+	void aNodeThatWasAddedBeforeItStartedTellsWhereItIs() {
+		try (TestNode first = node(1, LOCKED, this.ports).start(this.one)) {
+			first.transport.changePeers(peers(FIRST, Map.of(TWO, "", FOUR, ""), false));
+			try (TestNode fourth = node(4, LOCKED, this.portsOfFour).start(this.other)) {
+				patiently().untilAsserted(() -> assertThat(this.one.met()).containsEntry(FOUR, addressOfFour()));
+
+				first.transport.changePeers(peers(FIRST, Map.of(TWO, "", FOUR, addressOfFour()), false));
+
+				assertMessagesPass(first, fourth);
+			}
+		}
+	}
+
+	@Test
 	void aStrangerIsGivenNothingUntilAnOperatorHasNamedIt() {
 		try (TestNode first = node(1, StreamSecurity.NONE, this.ports).start(this.one);
 				TestNode fourth = node(4, StreamSecurity.NONE, this.portsOfFour).start(this.other)) {

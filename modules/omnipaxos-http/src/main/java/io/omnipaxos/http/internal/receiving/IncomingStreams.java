@@ -115,6 +115,9 @@ public final class IncomingStreams {
 			// Called without a lock, because the node may change the peers immediately.
 			throw this.admission.newcomer(opening);
 		}
+		if (this.links.to(opening.from()) == null) {
+			this.admission.locate(opening);
+		}
 		boolean replaced = isToBeRecognised(opening)
 				&& this.recognition.isReplaced(opening.from(), opening.storageId(), opening.oldest());
 		if (!replaced) {

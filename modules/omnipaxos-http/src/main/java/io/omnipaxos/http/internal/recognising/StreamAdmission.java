@@ -86,6 +86,17 @@ public final class StreamAdmission {
 	}
 
 	/**
+	 * Reports the address of an authenticated peer to which there is no link, such as one
+	 * that an operator has added before it started.
+	 */
+	public void locate(StreamOpening opening) {
+		String address = opening.introduction().address();
+		if (this.locked && !address.isEmpty()) {
+			this.handler.met(opening.from(), address);
+		}
+	}
+
+	/**
 	 * Handles a node that joins, or that is in a later configuration. It is accepted
 	 * after this node was notified of it. Without authentication, an operator has to add
 	 * it first, so that an unknown client neither gets any data nor makes this node
