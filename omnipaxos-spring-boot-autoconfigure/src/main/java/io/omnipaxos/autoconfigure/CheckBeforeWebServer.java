@@ -6,14 +6,12 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.http.Discovery;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.web.server.WebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 
@@ -40,12 +38,9 @@ final class CheckBeforeWebServer implements WebServerFactoryCustomizer<WebServer
 
 	@Override
 	public void customize(WebServerFactory factory) {
-		// A test may lack the values of settings that only a deployment reads.
-		boolean test = this.beans.getBean(ClusterMode.class) == ClusterMode.TEST;
 		// The name of a bean for properties is their prefix, and then their class.
 		Stream.of(this.beans.getBeanDefinitionNames())
 			.filter((name) -> name.startsWith("omnipaxos") && name.contains("-io.omnipaxos."))
-			.filter((name) -> !test || !this.beans.getBeanDefinition(name).isLazyInit())
 			.forEach(this.beans::getBean);
 		// A bean of the application may need the server, as a data source from JNDI does.
 		if (INGREDIENTS.stream().flatMap(this::namesOf).allMatch(this::isMadeFromSettings)) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * Creates a node's configuration from the properties, or from the file that they name.
@@ -113,12 +115,32 @@ final class NodeConfigFactory {
 
 	/**
 	 * Creates the configuration of a cluster.
-	 * @throws IllegalArgumentException if its parts contradict each other
+	 * @throws InvalidConfigurationPropertyValueException if its parts contradict each
+	 * other
 	 */
 	static ClusterConfig cluster(int configurationId, List<Long> pids,
 			OmniPaxosProperties.Cluster.@Nullable FlexibleQuorum quorum) {
-		return new ClusterConfig(configurationId, pids.stream().map(NodeId::new).toList(),
-				(quorum != null) ? new FlexibleQuorum(quorum.readQuorumSize(), quorum.writeQuorumSize()) : null);
+		List<NodeId> nodes = pids.stream().map(NodeId::new).toList();
+		ClusterConfig byMajority = checked("omnipaxos.cluster", pids, "does not describe a cluster",
+				() -> new ClusterConfig(configurationId, nodes, null));
+		if (quorum == null) {
+			return byMajority;
+		}
+		int read = quorum.readQuorumSize();
+		int write = quorum.writeQuorumSize();
+		return checked("omnipaxos.cluster.flexible-quorum",
+				"read-quorum-size: %s, write-quorum-size: %s".formatted(read, write), "does not fit the nodes " + pids,
+				() -> new ClusterConfig(configurationId, nodes, new FlexibleQuorum(read, write)));
+	}
+
+	private static ClusterConfig checked(String property, Object value, String fault, Supplier<ClusterConfig> cluster) {
+		try {
+			return cluster.get();
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidConfigurationPropertyValueException(property, value,
+					fault + ": " + StringUtils.uncapitalize(String.valueOf(ex.getMessage())));
+		}
 	}
 
 }

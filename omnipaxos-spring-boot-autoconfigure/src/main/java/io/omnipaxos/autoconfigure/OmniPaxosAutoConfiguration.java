@@ -63,8 +63,9 @@ public final class OmniPaxosAutoConfiguration {
 	public static final int LIFECYCLE_PHASE = OmniPaxosLifecycle.PHASE;
 
 	@Bean
-	static ConfigurationPropertiesBindHandlerAdvisor omniPaxosTypedSettings() {
-		return TypedSettings::new;
+	static ConfigurationPropertiesBindHandlerAdvisor omniPaxosTypedSettings(ObjectProvider<ClusterMode> mode) {
+		return (parent) -> new TypedSettings(
+				(mode.getIfAvailable() == ClusterMode.TEST) ? new DeploymentSettings(parent) : parent);
 	}
 
 	@Bean

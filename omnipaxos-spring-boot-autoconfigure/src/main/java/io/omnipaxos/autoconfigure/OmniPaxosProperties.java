@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.omnipaxos.autoconfigure.internal.PidText;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -161,14 +161,7 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 			begunIn = Map.copyOf(begunIn);
 			begunIn.forEach((log, id) -> check(id > 0, "cluster.begun-in." + log, id, "must be positive"));
 			if (!nodes.isEmpty()) {
-				try {
-					NodeConfigFactory.cluster(configurationId, nodes, flexibleQuorum);
-				}
-				catch (IllegalArgumentException ex) {
-					throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster", nodes,
-							"does not describe a cluster: "
-									+ StringUtils.uncapitalize(String.valueOf(ex.getMessage())));
-				}
+				NodeConfigFactory.cluster(configurationId, nodes, flexibleQuorum);
 			}
 		}
 

@@ -124,7 +124,7 @@ class OmniPaxosPropertiesTests {
 		String write = "omnipaxos.cluster.flexible-quorum.write-quorum-size";
 		assertRefuses(write, "must be set together with 'read-quorum-size', or neither", read + "=1");
 		assertRefuses(read, "must be set together with 'write-quorum-size', or neither", write + "=1");
-		assertRefuses("omnipaxos.cluster", "write quorum", read + "=1", write + "=0");
+		assertRefuses("omnipaxos.cluster.flexible-quorum", "write quorum", read + "=1", write + "=0");
 	}
 
 	/** It is as long as a secret, but not secret: the configuration contains it. */

@@ -1,5 +1,6 @@
 package io.omnipaxos.autoconfigure.discovery;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
@@ -18,6 +19,8 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -44,6 +47,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @EnableConfigurationProperties(OmniPaxosProperties.class)
 public final class OmniPaxosDiscoveryAutoConfiguration {
 
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosDiscoveryAutoConfiguration.class);
+
 	/** One bean for both modes, as a build ahead of time can't tell them apart. */
 	@Bean
 	LocalFormation omniPaxosFormation(OmniPaxosProperties properties, ConfigurableEnvironment environment,
@@ -56,9 +61,14 @@ public final class OmniPaxosDiscoveryAutoConfiguration {
 		long maxBytes = properties.storage().memory().maxBytes();
 		if (mode == ClusterMode.TEST) {
 			NodeId fixed = fixedId(properties);
-			return (fixed != null)
-					? new TestFormation(properties.cluster().name(), fixed, MemoryStorages.create(maxBytes))
-					: new TestFormation(name.cluster(), new NodeId(1), MemoryStorages.create(maxBytes));
+			if (fixed == null) {
+				return new TestFormation(name.cluster(), new NodeId(1), MemoryStorages.create(maxBytes));
+			}
+			logger.info(
+					"This test runs alone, without the peers and the storage in the settings. To use both, set"
+							+ " '{}' in the test itself",
+					(properties.configFile() != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid");
+			return new TestFormation(properties.cluster().name(), fixed, MemoryStorages.create(maxBytes));
 		}
 		SharedDirectory directory = SharedDirectory.of(ApplicationName.DIRECTORIES, name, properties.cluster().name());
 		return DirectoryFormation.in(directory, name.cluster(), maxBytes);
@@ -67,7 +77,8 @@ public final class OmniPaxosDiscoveryAutoConfiguration {
 	private static @Nullable NodeId fixedId(OmniPaxosProperties properties) {
 		Path file = properties.configFile();
 		if (file != null) {
-			return OmniPaxosConfig.fromToml(file).server().pid();
+			// The file may only exist where the application is deployed.
+			return Files.exists(file) ? OmniPaxosConfig.fromToml(file).server().pid() : new NodeId(1);
 		}
 		Long pid = properties.server().pid();
 		return (pid != null) ? new NodeId(pid) : null;

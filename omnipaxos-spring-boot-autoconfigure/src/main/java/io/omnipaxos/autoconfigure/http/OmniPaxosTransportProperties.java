@@ -11,12 +11,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Configuration properties for the HTTP peer streams of an OmniPaxos node. They are only
- * read by a node that has such streams, so a test needs no value for the secret.
+ * Configuration properties for the HTTP peer streams of an OmniPaxos node.
  *
  * @param secret Shared secret of the nodes, with at least 32 characters. Nodes refuse
  * connections from peers that don't know it.
@@ -40,7 +38,6 @@ import org.springframework.util.unit.DataSize;
  * processor time than Tomcat.
  * @since 0.1.0
  */
-@Lazy
 @ConfigurationProperties("omnipaxos.transport")
 public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable String secondSecret,
 		@DefaultValue("1m") Duration maxClockSkew, @DefaultValue Ssl ssl,

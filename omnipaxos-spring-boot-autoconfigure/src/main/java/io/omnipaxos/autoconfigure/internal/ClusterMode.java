@@ -1,5 +1,6 @@
 package io.omnipaxos.autoconfigure.internal;
 
+import java.util.List;
 import java.util.Locale;
 
 import io.omnipaxos.core.storage.StorageFactory;
@@ -57,6 +58,14 @@ public enum ClusterMode {
 			return NETWORK;
 		}
 		boolean ownCluster = hasBean(beans, OmniPaxosConfig.class) || hasBean(beans, Transport.class);
+		List<String> replaced = TestDefaults.in(environment);
+		if (!replaced.isEmpty()) {
+			if (ownCluster) {
+				throw new InvalidConfigurationPropertyValueException(replaced.get(0), null,
+						"must be set by this test, which can't run alone with a bean of type OmniPaxosConfig or Transport");
+			}
+			return TEST;
+		}
 		// A bean for the storage is no reason for a test to join real peers.
 		if (mode == TEST && !ownCluster && hasNodeId(environment)
 				&& environment instanceof ConfigurableEnvironment settings
@@ -80,6 +89,9 @@ public enum ClusterMode {
 
 	/** Returns the mode that the settings ask for. */
 	public static ClusterMode askedFor(Environment environment, Surroundings surroundings) {
+		if (!TestDefaults.in(environment).isEmpty()) {
+			return TEST;
+		}
 		if (hasNodeId(environment)) {
 			boolean isolated = surroundings == Surroundings.TEST && !Surroundings.isTrainingRun()
 					&& environment instanceof ConfigurableEnvironment settings && new InheritedNode(settings).isReal();

@@ -52,6 +52,11 @@ final class TestSettings {
 
 	private static final String PORT = "server.port";
 
+	private static final String JSON = "spring.application.json";
+
+	/** Spring Cloud puts these sources first, although they are the application's. */
+	private static final String CONFIG_SERVER = "bootstrapProperties";
+
 	private final ConfigurableEnvironment environment;
 
 	TestSettings(ConfigurableEnvironment environment) {
@@ -70,8 +75,8 @@ final class TestSettings {
 	}
 
 	/**
-	 * Returns the placeholders without which the node has no ID. A test has to fill them
-	 * in order to start at all, so it asks for nothing with that.
+	 * Returns the placeholders without which the node has no ID. A test that fills them
+	 * only completes the settings, and asks for no real node.
 	 */
 	private List<String> neededForId() {
 		return Stream.of(ClusterMode.PID, ClusterMode.CONFIG_FILE)
@@ -112,13 +117,27 @@ final class TestSettings {
 	}
 
 	private boolean isOwn(ConfigurationProperty property) {
-		if (!(property.getOrigin() instanceof PropertySourceOrigin origin)) {
-			return false;
-		}
-		if (origin.getOrigin() instanceof TextResourceOrigin text && isTestResource(text.getResource())) {
+		if (property.getOrigin() instanceof PropertySourceOrigin origin
+				&& origin.getOrigin() instanceof TextResourceOrigin text && isTestResource(text.getResource())) {
 			return true;
 		}
-		PropertySource<?> source = origin.getPropertySource();
+		ConfigurationPropertySource holder = property.getSource();
+		if (holder == null || !(holder.getUnderlyingSource() instanceof PropertySource<?> source)
+				|| source.getName().startsWith(CONFIG_SERVER)) {
+			return false;
+		}
+		// The properties in JSON only count if the test has set that text.
+		if (source.getName().equals(JSON)) {
+			return Stream.of(JSON, "SPRING_APPLICATION_JSON")
+				.anyMatch((name) -> this.environment.getPropertySources()
+					.stream()
+					.filter((other) -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(other))
+					.anyMatch((other) -> other.containsProperty(name) && isOwn(other)));
+		}
+		return isOwn(source);
+	}
+
+	private boolean isOwn(PropertySource<?> source) {
 		MutablePropertySources all = this.environment.getPropertySources();
 		PropertySource<?> variables = all.get(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
 		// Annotations of tests, arguments and system properties precede the variables.

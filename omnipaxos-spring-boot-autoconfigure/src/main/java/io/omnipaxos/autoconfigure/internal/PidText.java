@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ import org.springframework.util.NumberUtils;
  * Reads the pid of this node, either as a number or from a name that ends with it, such
  * as that of a pod in a Kubernetes StatefulSet.
  */
-final class PidText {
+public final class PidText {
 
 	/** The part after a dot is a domain. */
 	private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9-]*-([0-9]{1,18})(\\..*)?");
@@ -22,7 +22,7 @@ final class PidText {
 	}
 
 	/** Returns the pid, or {@code null} if the text is empty. */
-	static @Nullable Long read(@Nullable String text) {
+	public static @Nullable Long read(@Nullable String text) {
 		if (text == null || text.isBlank()) {
 			return null;
 		}
@@ -36,6 +36,17 @@ final class PidText {
 					+ " 'ordinals.start: 1' in its 'spec'");
 		}
 		return pid;
+	}
+
+	/** Returns whether a text is a pid, or a name that ends with one. */
+	static boolean isPid(String text) {
+		try {
+			Long pid = read(text);
+			return pid != null && pid > 0;
+		}
+		catch (InvalidConfigurationPropertyValueException ex) {
+			return false;
+		}
 	}
 
 	private static Long number(String text) {
