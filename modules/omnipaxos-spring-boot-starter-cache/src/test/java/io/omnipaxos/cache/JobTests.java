@@ -1,10 +1,8 @@
 package io.omnipaxos.cache;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.UUID;
 
-import io.omnipaxos.work.WorkStatus;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -12,9 +10,12 @@ import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
-import io.omnipaxos.work.WorkFilter;
+import io.omnipaxos.work.Steps;
+import io.omnipaxos.work.WorkStatus.State;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cache.annotation.CacheEvict;
@@ -28,24 +29,36 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-/** Jobs that are started by a method which also evicts. */
+/** Jobs and workflows that are started by a method which also evicts. */
 @Tag("full")
 @OmniPaxosTest(classes = JobTests.Application.class)
 class JobTests {
 
-	@Test
-	void aJobOnlyStartsAfterTheEvictionsOfItsPublisher(TestCluster cluster) {
-		Titles titles = cluster.bean(1, Titles.class);
-		DurableWork work = cluster.bean(1, DurableWork.class);
-		cluster.running().forEach((node) -> cluster.bean(node, Titles.class).get("book", "old"));
-		List<WorkStatus> early = new ArrayList<>();
+	/** A hold that is not released lasts longer. */
+	private static final Duration SOON = Duration.ofSeconds(4);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "titles.index", "titles.review" })
+	void itExistsAfterTheCommitButOnlyRunsAfterTheEvictionsOfItsCaller(String method, TestCluster cluster) {
+		DurableWork work = cluster.bean(2, DurableWork.class);
+		cluster.running().forEach((node) -> cluster.bean(node, Titles.class).get(method, "old"));
 
 		// Spring only evicts after this callback.
-		String job = titles.change("book", () -> early.addAll(work.list(WorkFilter.ALL, null, 1).join()));
+		cluster.bean(1, Titles.class)
+			.change(method, method, () -> await().during(Duration.ofMillis(300))
+				.until(() -> work.status(method).join().filter((status) -> status.state() != State.DONE).isPresent()));
 
-		assertThat(early).isEmpty();
-		assertThat(work.result(job, String.class).join()).isEqualTo("new");
+		assertThat(work.result(method, String.class)).succeedsWithin(SOON).isEqualTo("new");
+	}
+
+	@Test
+	void aCallbackOfTheCommitCanWaitForTheResult(TestCluster cluster) {
+		DurableWork work = cluster.bean(1, DurableWork.class);
+
+		cluster.bean(1, Titles.class)
+			.change("book", "titles.review", () -> assertThat(work.result("book", String.class)).succeedsWithin(SOON));
 	}
 
 	static class Titles {
@@ -66,18 +79,21 @@ class JobTests {
 
 		@Transactional
 		@CacheEvict(cacheNames = "titles", key = "#p0")
-		public String change(String item, Runnable afterCommit) {
-			String job = "index-" + item;
-			this.work.getObject().enqueue(job, Titles::index, item).join();
+		public void change(String item, String method, Runnable afterCommit) {
+			this.work.getObject().start(item, method, item).join();
 			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
 				@Override
-				public void afterCompletion(int status) {
+				public void afterCommit() {
 					afterCommit.run();
 				}
 
 			});
-			return job;
+		}
+
+		@Durable(name = "titles.review")
+		public String review(String item, Steps steps) {
+			return steps.run("read", String.class, (key) -> index(item));
 		}
 
 		@Durable(name = "titles.index")

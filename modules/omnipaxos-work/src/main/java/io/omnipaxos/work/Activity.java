@@ -23,6 +23,8 @@ final class Activity {
 
 	final Permits permits = new Permits();
 
+	final Holds holds = new Holds();
+
 	/** How many works of each method have ended in each of its latest seconds. */
 	private final Map<String, NavigableMap<Long, Integer>> ends = new HashMap<>();
 

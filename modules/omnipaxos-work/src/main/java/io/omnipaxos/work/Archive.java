@@ -195,7 +195,7 @@ final class Archive {
 		return true;
 	}
 
-	private boolean isEvictedAfter(String id, long seen) {
+	boolean isEvictedAfter(String id, long seen) {
 		return seen < this.horizon || seen < this.evicted.getOrDefault(id, 0L);
 	}
 

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -33,8 +34,6 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 	 * The step at which a job waits for its time. The name is stored, so it must not
 	 * change.
 	 */
-	private static final String DELAY = "wait for its time";
-
 	BeanMethod(String name, Class<?> type, Object bean, Method method, long code) {
 		this(name, type, bean, method, code, null);
 	}
@@ -234,7 +233,7 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 	/** NullAway does not see from the type argument that a job may return nothing. */
 	@SuppressWarnings("NullAway")
 	@Nullable Object call(@Nullable Object argument, Steps steps) throws Exception {
-		JobIds.timeOf(steps.id()).ifPresent((time) -> steps.sleepUntil(DELAY, time));
+		JobIds.timeOf(steps.id()).ifPresent((time) -> steps.sleepUntil(JobDelay.NAME, time));
 		if (this.job == null) {
 			return invoke(argument, steps);
 		}

@@ -101,28 +101,38 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	private CompletableFuture<String> startNew(String id, BeanMethod method, Object argument) {
-		return start(id, method, argument).thenApply((isNew) -> id);
+		return start(id, true, method, argument).thenApply((isNew) -> id);
 	}
 
 	private CompletableFuture<Boolean> start(String id, BeanMethod method, Object argument) {
+		return start(id, false, method, argument);
+	}
+
+	private CompletableFuture<Boolean> start(String id, boolean unused, BeanMethod method, Object argument) {
 		Names.checkId(id);
 		String json = method.argument(this.setup.values, argument);
 		Map<String, String> trace = this.setup.tracing.start(id, method.name());
 		Start start = new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
 		WorkTransactions transactions = this.setup.transactions;
-		return this.calls.forCaller(
-				(transactions != null && transactions.isActive()) ? defer(transactions, start) : admit(start, false));
+		return this.calls.forCaller((transactions != null && transactions.isActive())
+				? defer(transactions, start, unused) : admit(start, unused));
 	}
 
 	/** The result does not wait for the commit, because the caller may wait for it. */
-	private CompletableFuture<Boolean> defer(WorkTransactions transactions, Start start) {
+	private CompletableFuture<Boolean> defer(WorkTransactions transactions, Start start, boolean unused) {
 		this.setup.checkSize(start);
 		if (!admission().isBelow(Levels.ofCaller(Levels.START)) && !isKnownHere(start.id())) {
 			// A failed future would let the transaction commit without its workflow.
 			throw admission().refusalOfStart(start.id());
 		}
-		transactions.defer(start.text(), (passed) -> this.calls.add(start.id(), passed));
-		if (JobIds.isGenerated(start.id())) {
+		long seen = this.starts.evictions();
+		transactions.defer(start.text(), (passed) -> {
+			this.calls.add(start.id(), passed);
+			if (unused) {
+				this.starts.noteUnused(start.id(), seen, passed);
+			}
+		});
+		if (unused) {
 			// The id is free, so the transaction need not wait for the cluster.
 			return CompletableFuture.completedFuture(true);
 		}
@@ -134,7 +144,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	/** Submits a start whose transaction has committed. */
 	CompletableFuture<Void> startCommitted(String text) {
-		return startCommitted(text, (start) -> admit(start, true));
+		return startStored(List.of(text)).get(0);
 	}
 
 	@Override
@@ -144,37 +154,30 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	@Override
-	public boolean isJob(String text) {
-		return this.setup.method(Start.parse(text).method()).job() != null;
+	public String hold(String text, String hold) {
+		Start held = Holds.add(Start.parse(text), hold);
+		this.setup.checkSize(held);
+		return held.text();
 	}
 
 	@Override
-	public CompletableFuture<Void> startReserved(String text) {
-		return startCommitted(text, (start) -> admission().count(start.argument(), submit(start)));
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public void release(String hold) {
+		this.table.submit(Holds.release(hold)).whenComplete((next, failure) -> {
+			if (failure != null) {
+				logger.debug("Workflows wait until their hold has expired", failure);
+			}
+		});
 	}
 
-	private CompletableFuture<Void> startCommitted(String text, Function<Start, CompletableFuture<Boolean>> submit) {
-		Start start = Start.parse(text);
-		if (this.setup.endedJobs.contains(start.id())) {
-			return CompletableFuture.completedFuture(null);
-		}
-		if (!this.setup.methods.containsKey(start.method())) {
-			return CompletableFuture.failedFuture(new WorkRefusedException(
-					("The start of '%s' is left to a node that has the method %s. If it belongs to another application,"
-							+ " give each its own 'omnipaxos.cluster.name'")
-						.formatted(ForeignText.of(start.id()), start.method())));
-		}
-		return this.calls
-			.forCaller(this.calls.unlessRefused(submit.apply(start).thenApply((isNew) -> true), start.id(),
-					(known) -> true, false))
-			.thenAccept((accepted) -> {
-				if (!accepted) {
-					logger.error(
-							"A transaction has committed the start of {} with the id '{}', which a workflow of"
-									+ " another method has. It is not started",
-							start.method(), ForeignText.of(start.id()));
-				}
-			});
+	@Override
+	public List<CompletableFuture<Void>> startReserved(List<String> texts) {
+		return new CommittedStarts(this, this.setup, this.calls, false).submit(texts);
+	}
+
+	@Override
+	public List<CompletableFuture<Void>> startStored(List<String> texts) {
+		return new CommittedStarts(this, this.setup, this.calls, true).submit(texts);
 	}
 
 	/** Asks no other node, because the caller holds a connection. */
@@ -182,17 +185,20 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		return this.calls.readLocal((reports) -> reports.find(id).isPresent()).join();
 	}
 
-	/** A repetition needs no room, so it gets its usual result. */
-	private CompletableFuture<Boolean> admit(Start start, boolean committed) {
-		if (admission().isBelow(Levels.ofCaller(committed ? Levels.COMMITTED_START : Levels.START))) {
-			return admission().count(start.argument(), submit(start));
+	private CompletableFuture<Boolean> admit(Start start, boolean unused) {
+		if (!admission().isBelow(Levels.ofCaller(Levels.START))) {
+			return this.calls.after(start.id(), () -> repeat(start, admission()::refusalOfStart));
 		}
-		return this.calls.after(start.id(), () -> this.calls.read(start.id(), (reports) -> {
-			start.checkMethod(reports.find(start.id())
-				.orElseThrow(() -> committed ? admission().delayOfStart(start.id())
-						: admission().refusalOfStart(start.id())).method);
+		return unused ? admission().count(start.argument(), this.starts.submitUnused(start))
+				: submit(start, new StartOrder());
+	}
+
+	/** A repetition needs no room, so it gets its usual result. */
+	CompletableFuture<Boolean> repeat(Start start, Function<String, RuntimeException> refusal) {
+		return this.calls.read(start.id(), (reports) -> {
+			start.checkMethod(reports.find(start.id()).orElseThrow(() -> refusal.apply(start.id())).method);
 			return false;
-		}));
+		});
 	}
 
 	private Deliveries deliveries() {
@@ -203,14 +209,16 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		return this.setup.room().admission();
 	}
 
-	private CompletableFuture<Boolean> submit(Start start) {
+	CompletableFuture<Boolean> submit(Start start, StartOrder order) {
 		String id = start.id();
-		CompletableFuture<Boolean> first = this.starts.submit(start);
+		CompletableFuture<Boolean> first = order.watch(this.starts.submit(start, order));
 		CompletableFuture<Boolean> started = first.handle((isNew, failure) -> Boolean.TRUE.equals(isNew))
-			.thenCompose((isNew) -> isNew ? first : isExpired(id).thenCompose((expired) -> expired
-					? this.table.submit(new Expire(id)).thenCompose((gone) -> this.starts.submit(start)) : first));
+			.thenCompose((isNew) -> isNew ? first
+					: isExpired(id).thenCompose((expired) -> expired
+							? this.table.submit(new Expire(id)).thenCompose((gone) -> this.starts.submit(start, order))
+							: first));
 		this.calls.add(id, started);
-		return started;
+		return admission().count(start.argument(), started);
 	}
 
 	/** If that can't be read, the caller gets the result of its command. */

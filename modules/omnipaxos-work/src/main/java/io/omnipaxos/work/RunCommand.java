@@ -51,6 +51,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
 			table.history().activity.permits.receive(this, table);
+			table.history().activity.holds.receive(this);
 			return InTurn.super.applyTo(table, at);
 		}
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasRate whether its method has a rate
  * @param queuedSince see {@link Work#queuedSince}
  */
-record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long queuedSince) {
+record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long queuedSince,
+		Holds.@Nullable Hold hold) {
 
 	/** Returns {@code null} if the work has another turn by now. */
 	static @Nullable RunStart of(Ticket ticket, WorkTable table) {
@@ -22,7 +23,8 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long 
 		}
 		Gate gate = table.gates().get(work.method);
 		return new RunStart(Objects.requireNonNull(Snapshot.of(ticket.id(), work)), ticket.turn(),
-				Next.of(table, work) == Next.PAUSE, gate != null && gate.perSecond > 0, work.queuedSince);
+				Next.of(table, work) == Next.PAUSE, gate != null && gate.perSecond > 0, work.queuedSince,
+				table.history().activity.holds.of(work));
 	}
 
 	void runOn(Host host) {
@@ -32,6 +34,9 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long 
 		}
 		Journal journal = new Journal(host, this.turn, this.work, host.setup().method(this.work.method()));
 		host.setup().runs.put(this.work.id(), journal);
+		if (this.hold != null) {
+			this.hold.await(host.setup().clock.millis());
+		}
 		journal.needsPermit.set(this.hasRate);
 		journal.queuedMillis = (this.queuedSince != 0) ? Math.max(0, host.setup().clock.millis() - this.queuedSince)
 				: 0;

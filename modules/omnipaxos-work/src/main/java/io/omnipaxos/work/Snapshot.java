@@ -26,7 +26,7 @@ record Snapshot(String id, String method, String argument, String key, Map<Strin
 
 	static @Nullable Snapshot of(String id, @Nullable Work work) {
 		return (work != null) ? new Snapshot(id, work.method, work.argument, work.key,
-				(work.trace != null) ? work.trace : Map.of(), new ConcurrentHashMap<>(work.steps),
+				(work.trace != null) ? Holds.without(work.trace) : Map.of(), new ConcurrentHashMap<>(work.steps),
 				(work.starts != null) ? Map.copyOf(work.starts) : null, accepted(work), work.code, work.cancelling,
 				work.parent != null, work.round, new ConcurrentHashMap<>(work.progress()), work.deadline != null)
 				: null;

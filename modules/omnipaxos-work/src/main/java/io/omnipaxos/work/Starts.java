@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -17,11 +18,14 @@ import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.ArchiveCommand.Load;
+import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Submits the starts of this node in their order. If their ids may be in the database,
- * those that wait together share one query. Thread-safe.
+ * those that wait together share one query. An id that this node has just generated needs
+ * none. Thread-safe.
  */
 final class Starts {
 
@@ -36,34 +40,99 @@ final class Starts {
 	/** Whether some are being looked up, which later ones must not overtake. */
 	private boolean busy;
 
+	/** Generated ids that are about to be submitted, with their {@link Enqueue#seen}. */
+	private final Map<String, Long> unused = new ConcurrentHashMap<>();
+
+	/**
+	 * That of the last lookup. A snapshot may have replaced it, which the next one finds.
+	 */
+	private volatile @Nullable Archive archive;
+
 	Starts(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
 		this.setup = setup;
 	}
 
+	/**
+	 * Returns the count of evictions, or an earlier one, which at worst costs a lookup.
+	 * So it need not wait for the thread of the state.
+	 */
+	long evictions() {
+		Archive known = this.archive;
+		return (known != null) ? known.evictions() : 0;
+	}
+
+	/** Notes that an id had no work at a count of evictions, until a future completes. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void noteUnused(String id, long seen, CompletableFuture<?> until) {
+		this.unused.put(id, seen);
+		until.whenComplete((result, failure) -> this.unused.remove(id));
+	}
+
 	/** Returns a future of whether the work is new. */
-	CompletableFuture<Boolean> submit(Start start) {
+	CompletableFuture<Boolean> submit(Start start, StartOrder order) {
+		return submit(start, this.unused.getOrDefault(start.id(), Enqueue.UNKNOWN), order);
+	}
+
+	/** The same for an id that no other caller knows yet. */
+	CompletableFuture<Boolean> submitUnused(Start start) {
+		return submit(start, Long.MAX_VALUE, new StartOrder());
+	}
+
+	private CompletableFuture<Boolean> submit(Start start, long seen, StartOrder order) {
+		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
+			return orEnqueue(start, order, this.table.submit(new Enqueue(start, seen, methodOf(start).code())));
+		}
 		if (this.setup.lookups().areNeeded() || isBusy()) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
-			return enqueue(start);
+			return enqueue(start, order);
 		}
-		return orEnqueue(start, this.table.submit(start));
+		return orEnqueue(start, order, this.table.submit(commandOf(start)));
 	}
 
 	/**
-	 * The first eviction may overtake a start whose node has not seen the archive yet.
+	 * It may overtake starts that wait for a lookup, and is not slowed down in a flood.
 	 */
-	private CompletableFuture<Boolean> orEnqueue(Start start, CompletableFuture<Boolean> direct) {
-		return direct.exceptionallyCompose((failure) -> this.setup.lookups().isMiss(failure) ? enqueue(start) : direct);
+	private boolean maySkipLookup(Start start) {
+		return this.archive != null && isShort(start) && !isOrdered(start)
+				&& this.setup.room().admission().isBelow(Levels.HALF);
+	}
+
+	/** Returns whether a limit lets the works of a method run one after the other. */
+	private boolean isOrdered(Start start) {
+		BeanMethod method = methodOf(start);
+		return method.keyLimit().most() > 0 || this.setup.limits.limit(method).atOnce() == 1;
+	}
+
+	/** A start that just fits into an entry has no room for a command around it. */
+	private boolean isShort(Start start) {
+		return Portions.bytesOf(start.argument()) < this.setup.roomOfEntry() / 2;
+	}
+
+	private BeanMethod methodOf(Start start) {
+		return this.setup.method(start.method());
+	}
+
+	/** Only a rate is worth ruling out a return to 0.0.6, as an archive already has. */
+	private UserCommand<Boolean> commandOf(Start start) {
+		boolean sleeps = JobIds.timeOf(start.id()).isPresent() && isShort(start) && (this.archive != null
+				|| (this.setup.limits.limit(methodOf(start)).perSecond() > 0 && this.setup.upgraded.getAsBoolean()));
+		return sleeps ? new Enqueue(start, Enqueue.UNKNOWN, methodOf(start).code()) : start;
+	}
+
+	/** Evictions that this node has not seen yet may overtake a start. */
+	private CompletableFuture<Boolean> orEnqueue(Start start, StartOrder order, CompletableFuture<Boolean> direct) {
+		return direct
+			.exceptionallyCompose((failure) -> this.setup.lookups().isMiss(failure) ? enqueue(start, order) : direct);
 	}
 
 	private synchronized boolean isBusy() {
 		return this.busy;
 	}
 
-	private synchronized CompletableFuture<Boolean> enqueue(Start start) {
-		Pending pending = new Pending(start, new CompletableFuture<>());
+	private synchronized CompletableFuture<Boolean> enqueue(Start start, StartOrder order) {
+		Pending pending = new Pending(start, order, new CompletableFuture<>());
 		this.waiting.add(pending);
 		if (!this.busy) {
 			this.busy = true;
@@ -100,7 +169,7 @@ final class Starts {
 		List<Pending> batch = take();
 		// Otherwise, the callers that came during the node's start would keep this busy.
 		while (!batch.isEmpty() && !this.setup.lookups().areNeeded()) {
-			batch.forEach((pending) -> pending.follow(orEnqueue(pending.start(), submitCommand(pending.start()))));
+			batch.forEach((pending) -> pending.follow(orEnqueue(pending.start(), pending.order(), send(pending))));
 			batch = take();
 		}
 		if (!batch.isEmpty()) {
@@ -134,8 +203,10 @@ final class Starts {
 	/** A flood of starts is slowed down to the pace of evictions, and not refused. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void whenThereIsRoom(List<Pending> batch, CompletableFuture<Found> ready) {
-		this.setup.lookups()
-			.look((works) -> hasToWait(works) ? Optional.<Found>empty() : Optional.of(Found.before(works, batch)))
+		this.setup.lookups().look((works) -> {
+			this.archive = works.archive;
+			return hasToWait(works) ? Optional.<Found>empty() : Optional.of(Found.before(works, batch));
+		})
 			.thenAccept((found) -> found.ifPresentOrElse(ready::complete,
 					() -> CompletableFuture
 						.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, this.setup.threads.callbacks())
@@ -159,27 +230,31 @@ final class Starts {
 				: submitCommand(new Load(found.seen(), List.of(), absent));
 		List<CompletableFuture<?>> ends = new ArrayList<>(List.of(loaded));
 		for (Pending pending : batch) {
-			ends.add(start(pending.start(), found)
+			ends.add(start(pending, found)
 				.handle((isNew, failure) -> (failure == null) ? pending.isNew().complete(isNew)
 						: !NotLoadedException.isCauseOf(failure) && pending.isNew().completeExceptionally(failure)));
 		}
 		return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new));
 	}
 
-	private CompletableFuture<Boolean> start(Start start, Found found) {
+	private CompletableFuture<Boolean> start(Pending pending, Found found) {
+		Start start = pending.start();
 		String method = found.methods().get(start.id());
-		return (method == null) ? submitCommand(start)
-				: CompletableFuture.completedFuture(method).thenApply((known) -> {
-					start.checkMethod(known);
-					return false;
-				});
+		return (method == null) ? send(pending) : CompletableFuture.completedFuture(method).thenApply((known) -> {
+			start.checkMethod(known);
+			return false;
+		});
+	}
+
+	private CompletableFuture<Boolean> send(Pending pending) {
+		return pending.order().send(() -> submitCommand(commandOf(pending.start())));
 	}
 
 	private CompletableFuture<Boolean> submitCommand(Command<WorkTable, Boolean> command) {
 		return CompletableFuture.completedFuture(command).thenCompose(this.table::submit);
 	}
 
-	private record Pending(Start start, CompletableFuture<Boolean> isNew) {
+	private record Pending(Start start, StartOrder order, CompletableFuture<Boolean> isNew) {
 
 		@SuppressWarnings("FutureReturnValueIgnored")
 		void follow(CompletableFuture<Boolean> command) {

@@ -24,14 +24,22 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 		public Boolean applyTo(WorkTable table, Applied at) {
 			Work known = table.holderOf(this.id);
 			if (known == null) {
-				table.limits.check(this.argument);
-				table.checkRoom();
-				table.add(this.id, Work.of(this.method, this.argument, this.trace, at), at);
+				add(table, newWork(at), at);
 				table.history().activity.started(this.id, this.method);
 				return true;
 			}
 			checkMethod(known.method);
 			return false;
+		}
+
+		private Work newWork(Applied at) {
+			return Work.of(this.method, this.argument, this.trace, at);
+		}
+
+		private void add(WorkTable table, Work work, Applied at) {
+			table.limits.check(this.argument);
+			table.checkRoom();
+			table.add(this.id, work, at);
 		}
 
 		static Start parse(String text) {
@@ -47,6 +55,33 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 				throw new WorkRefusedException("There is a workflow '%s' already, of %s, and not of %s"
 					.formatted(this.id, known, this.method));
 			}
+		}
+
+	}
+
+	/**
+	 * Starts a work with a generated id, which needs no lookup, and no run to wait for
+	 * its time. A node of 0.0.6 would stop at this command.
+	 *
+	 * @param seen a count of evictions at which the id had no work
+	 * @param code checksum of the method's class
+	 */
+	record Enqueue(Start start, long seen, long code) implements UserCommand<Boolean> {
+
+		/** Stands for a count if the id may have been used at any time. */
+		static final long UNKNOWN = -1;
+
+		@Override
+		public Boolean applyTo(WorkTable table, Applied at) {
+			String id = this.start.id();
+			boolean inDoubt = table.archive != null && table.archive.isEvictedAfter(id, this.seen);
+			if (table.works().containsKey(id) || (inDoubt && table.isInDatabase(id))) {
+				return this.start.applyTo(table, at);
+			}
+			Work work = this.start.newWork(at);
+			JobDelay.begin(id, work, this.code, at);
+			this.start.add(table, work, at);
+			return true;
 		}
 
 	}

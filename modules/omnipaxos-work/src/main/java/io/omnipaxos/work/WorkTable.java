@@ -318,6 +318,9 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 			}
 			this.archive.leaveBacklog(work);
 		}
+		if (JobDelay.keeps(this, id, work, at)) {
+			return false;
+		}
 		if (!this.keyLimits.passes(id, work, at)) {
 			leaveGate(id, work);
 			work.change(State.WAITING, at);

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +12,9 @@ import org.springframework.util.ClassUtils;
 
 /**
  * A call of a method whose annotations change caches. If the method also begins a
- * transaction, Spring changes them only after the commit. The jobs of that transaction
- * wait for the end of the call, so that they read no old values. For one thread.
+ * transaction, Spring changes them only after the commit. The workflows of that
+ * transaction wait for the end of the call, so that they read no old values. For one
+ * thread.
  */
 public final class EvictingCall implements AutoCloseable {
 
@@ -26,8 +26,7 @@ public final class EvictingCall implements AutoCloseable {
 
 	private final @Nullable Object target;
 
-	/** A single future would run its callbacks in reverse order. */
-	private final List<CompletableFuture<Void>> ends = new ArrayList<>();
+	private final List<Runnable> waiting = new ArrayList<>();
 
 	private EvictingCall(Method method, @Nullable Object target) {
 		this.method = method;
@@ -57,17 +56,27 @@ public final class EvictingCall implements AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** Returns a future of its end. These complete in the order of the calls. */
-	public CompletableFuture<Void> end() {
-		CompletableFuture<Void> end = new CompletableFuture<>();
-		this.ends.add(end);
-		return end;
+	/** Runs a task when the call ends. */
+	public void atEnd(Runnable task) {
+		this.waiting.add(task);
+	}
+
+	/** Runs the tasks of this thread now, because its calls can't end without them. */
+	public static void endWaits() {
+		for (EvictingCall call = CURRENT.get(); call != null; call = call.outer) {
+			call.runTasks();
+		}
+	}
+
+	private void runTasks() {
+		this.waiting.forEach(Runnable::run);
+		this.waiting.clear();
 	}
 
 	@Override
 	public void close() {
 		CURRENT.set(this.outer);
-		this.ends.forEach((end) -> end.complete(null));
+		runTasks();
 	}
 
 }

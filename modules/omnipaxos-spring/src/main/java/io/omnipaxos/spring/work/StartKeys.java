@@ -27,6 +27,11 @@ final class StartKeys {
 		return new Position(this.millis, count + UUID.randomUUID().toString().substring(count.length()));
 	}
 
+	/** Returns whether the clock was set back, so that a key does not tell its age. */
+	synchronized boolean areAhead(long now) {
+		return this.millis > now + 1000;
+	}
+
 	/** Rows are sorted by their time, and then by their text. */
 	record Position(long millis, String text) {
 	}

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +23,7 @@ import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.DeferredStarts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,9 @@ final class StartRelay {
 
 	/** A process that runs passes its starts on within this time. */
 	private static final Duration OWN = Duration.ofSeconds(2);
+
+	/** The starts of this time share the transaction that removes their rows. */
+	private static final Duration GATHERING = Duration.ofMillis(100);
 
 	private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -65,9 +69,6 @@ final class StartRelay {
 	/** Keys of the starts that the cluster has, and whose rows are still there. */
 	private final List<String> done = new ArrayList<>();
 
-	/** What the starts of this process wait for after their commit, by their keys. */
-	private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
-
 	/** For the thread. */
 	private boolean failing;
 
@@ -91,6 +92,7 @@ final class StartRelay {
 	/** No interrupt, which would close the files of an embedded database. */
 	synchronized void stop() {
 		if (this.thread != null) {
+			this.thread.execute(this::removeDone);
 			this.thread.shutdown();
 			this.thread = null;
 		}
@@ -121,17 +123,15 @@ final class StartRelay {
 	 * Removes the row of a start that the cluster has. A row that stays is passed on
 	 * again, which changes nothing.
 	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
 	synchronized void remove(String key) {
 		if (this.thread != null && this.done.add(key) && this.done.size() == 1) {
-			this.thread.execute(() -> attempt(() -> this.tables.removeStarts(takeDone())));
+			this.thread.schedule(this::removeDone, GATHERING.toMillis(), TimeUnit.MILLISECONDS);
 		}
 	}
 
-	/** Keeps a start from being passed on before a future has completed. */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	void hold(String key, CompletableFuture<Void> until) {
-		this.held.put(key, until);
-		until.thenRun(() -> this.held.remove(key));
+	private void removeDone() {
+		attempt(() -> this.tables.removeStarts(takeDone()));
 	}
 
 	private synchronized List<String> takeDone() {
@@ -148,7 +148,7 @@ final class StartRelay {
 		}
 		try {
 			attempt(() -> {
-				while (this.tables.isUsable() && passPage()) {
+				while (this.tables.isUsable() && passPage(passed != null)) {
 					logger.debug("More starts wait in the table");
 				}
 			});
@@ -159,31 +159,35 @@ final class StartRelay {
 	}
 
 	/** Returns whether there may be more. */
-	private boolean passPage() {
-		List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis());
+	private boolean passPage(boolean requested) {
+		this.tables.removeStarts(takeDone());
+		List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis(),
+				requested);
 		boolean more = starts.size() == WorkTables.PAGE;
 		if (!more) {
 			this.position = StartRow.BEFORE_ALL;
 		}
-		else if (!starts.get(WorkTables.PAGE - 1).own()) {
-			this.position = starts.get(WorkTables.PAGE - 1);
-		}
+		Iterator<CompletableFuture<Void>> answers = ((DeferredStarts) this.runner.work())
+			.startStored(starts.stream().map(StartRow::content).toList())
+			.iterator();
 		Map<String, CompletableFuture<Boolean>> started = new LinkedHashMap<>();
-		starts.forEach((start) -> started.put(start.key(),
-				this.held.getOrDefault(start.key(), CompletableFuture.completedFuture(null))
-					.thenCompose((free) -> this.runner.startCommitted(start.content()))
-					.thenApply((done) -> true)));
+		starts.forEach((start) -> started.put(start.key(), answers.next().thenApply((passed) -> true)));
 		try {
 			finish(started, WorkTables::removeStarts);
 		}
 		catch (CompletionException ex) {
-			if (!(ex.getCause() instanceof WorkRefusedException)) {
-				// The next page must not overtake one that has only met an outage.
-				this.position = StartRow.BEFORE_ALL;
+			// The next page must not overtake a start that has only met an outage.
+			if (more && !starts.get(WorkTables.PAGE - 1).own()
+					&& started.values().stream().allMatch(StartRelay::isSettled)) {
+				this.position = starts.get(WorkTables.PAGE - 1);
 			}
 			throw ex;
 		}
 		return more;
+	}
+
+	private static boolean isSettled(CompletableFuture<Boolean> start) {
+		return start.exceptionally((failure) -> failure.getCause() instanceof WorkRefusedException).getNow(false);
 	}
 
 	void removeOldSteps() {

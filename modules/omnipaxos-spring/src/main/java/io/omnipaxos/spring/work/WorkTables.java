@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,6 +60,11 @@ final class WorkTables {
 
 	/** The search for old steps reads all rows of a week. */
 	private static final Duration SCAN_LIMIT = Duration.ofMinutes(10);
+
+	/**
+	 * Only for PostgreSQL. MySQL might scan for a list, and wait for the rows of others.
+	 */
+	private static final String AMONG_KEYS = "start_key = ANY(CAST(? AS CHAR(36)[]))";
 
 	/** No JSON looks like this. */
 	private static final String NO_RESULT = "-";
@@ -192,27 +198,40 @@ final class WorkTables {
 	}
 
 	/**
-	 * Looks for a start after its commit, on the connection that has written it. Another
-	 * one may lead to another tenant, or not be free before this one is.
+	 * Looks for starts after their commit, on the connection that has written them.
+	 * Another one may lead to another tenant, or not be free before this one is.
+	 * @return where the rows are that exist, by their keys
 	 */
-	Committed findStart(String key) {
+	Map<String, Committed> findStarts(List<String> keys) {
 		return afterCommit((connection) -> {
-			// PostgreSQL's driver would need another round trip for the schema.
-			boolean withSchema = this.transactions.isPostgreSql();
-			List<?> found = this.jdbc.queryForList(
-					"SELECT " + (withSchema ? "current_schema()" : "start_key")
-							+ " FROM omnipaxos_work_start WHERE start_key = ? AND process_key = ?",
-					String.class, key, this.process);
-			if (found.isEmpty()) {
-				return Committed.NOTHING;
+			Map<String, Committed> found = new HashMap<>();
+			String from = " FROM omnipaxos_work_start WHERE process_key = ? AND ";
+			if (this.transactions.isPostgreSql()) {
+				// The driver would need another round trip for the schema.
+				this.jdbc.query("SELECT start_key, current_schema()" + from + AMONG_KEYS,
+						(RowCallbackHandler) (row) -> found.put(row.getString(1), locate(connection, row.getString(2))),
+						this.process, arrayOf(keys));
+				return found;
 			}
-			String relays = this.relayPlace;
-			if (relays == null) {
-				return Committed.SOMEWHERE;
+			Committed place = locate(connection, connection.getSchema());
+			for (String key : keys) {
+				this.jdbc.query("SELECT start_key" + from + "start_key = ?",
+						(RowCallbackHandler) (row) -> found.put(key, place), this.process, key);
 			}
-			String place = placeOf(connection, withSchema ? found.get(0) : connection.getSchema());
-			return relays.equals(place) ? Committed.FOR_RELAY : Committed.ELSEWHERE;
+			return found;
 		});
+	}
+
+	private Committed locate(Connection connection, @Nullable String schema) throws SQLException {
+		String relays = this.relayPlace;
+		if (relays == null) {
+			return Committed.SOMEWHERE;
+		}
+		return relays.equals(placeOf(connection, schema)) ? Committed.FOR_RELAY : Committed.ELSEWHERE;
+	}
+
+	private static String arrayOf(List<String> keys) {
+		return "{" + String.join(",", keys) + "}";
 	}
 
 	/** Removes a start after its commit, on the connection that has written it. */
@@ -223,12 +242,21 @@ final class WorkTables {
 	/** The statement begins another transaction, which the manager would not end. */
 	private <T> T afterCommit(ConnectionCallback<T> statement) {
 		return this.transactions.inTransactionOfApplication((connection) -> {
+			// Hibernate has switched the connection back, and JDBC's manager has not.
+			boolean manual = !connection.getAutoCommit();
+			// With this driver, a switch needs no round trip, unlike a commit.
+			boolean switched = manual && this.transactions.isPostgreSql();
+			if (switched) {
+				connection.setAutoCommit(true);
+			}
 			try {
 				return statement.doInConnection(connection);
 			}
 			finally {
-				// Hibernate has switched the connection back, and JDBC's manager has not.
-				if (!connection.getAutoCommit()) {
+				if (switched) {
+					connection.setAutoCommit(false);
+				}
+				else if (manual) {
 					connection.commit();
 				}
 			}
@@ -244,8 +272,11 @@ final class WorkTables {
 	 * table.
 	 * @param after those of other processes are included if they follow this one
 	 * @param before and if they are older than this
+	 * @param allOwn whether to include the younger ones of this process, which their
+	 * transactions usually pass on
 	 */
-	List<StartRow> starts(StartRow after, long before) {
+	List<StartRow> starts(StartRow after, long before, boolean allOwn) {
+		long ownBefore = (allOwn || this.startKeys.areAhead(System.currentTimeMillis())) ? Long.MAX_VALUE : before;
 		return this.transactions.run((status) -> {
 			if (this.relayPlace == null) {
 				this.relayPlace = this.jdbc
@@ -253,13 +284,13 @@ final class WorkTables {
 			}
 			return this.pages.query(
 					"SELECT start_key, created_at, process_key, content FROM omnipaxos_work_start WHERE " + ofCluster()
-							+ " AND (process_key = ? OR (process_key LIKE ? AND created_at < ?"
+							+ " AND ((process_key = ? AND created_at < ?) OR (process_key LIKE ? AND created_at < ?"
 							+ " AND (created_at > ? OR (created_at = ? AND start_key > ?))))"
 							+ " ORDER BY CASE WHEN process_key = ? THEN 0 ELSE 1 END, created_at, start_key",
 					(row, number) -> new StartRow(row.getString(1), row.getLong(2),
 							this.process.equals(row.getString(3)), row.getString(4)),
-					this.cluster, this.process, this.relayed, before, after.createdAt(), after.createdAt(), after.key(),
-					this.process);
+					this.cluster, this.process, ownBefore, this.relayed, before, after.createdAt(), after.createdAt(),
+					after.key(), this.process);
 		});
 	}
 
@@ -269,7 +300,12 @@ final class WorkTables {
 	}
 
 	void removeStarts(List<String> keys) {
-		remove("DELETE FROM omnipaxos_work_start WHERE start_key = ?", keys);
+		String delete = "DELETE FROM omnipaxos_work_start WHERE ";
+		if (!keys.isEmpty()) {
+			this.transactions
+				.run((status) -> this.transactions.isPostgreSql() ? this.jdbc.update(delete + AMONG_KEYS, arrayOf(keys))
+						: removeEach(delete + "start_key = ?", keys));
+		}
 	}
 
 	/** Calls a step, unless its transaction has committed before. */
@@ -392,12 +428,16 @@ final class WorkTables {
 		remove("DELETE FROM omnipaxos_work_step WHERE step_key = ?", keys);
 	}
 
-	/** In one order, as two nodes may remove the same rows. */
 	private void remove(String statement, List<String> keys) {
 		if (!keys.isEmpty()) {
-			this.transactions.run((status) -> this.jdbc.batchUpdate(statement,
-					keys.stream().sorted().map((key) -> new Object[] { key }).toList()));
+			this.transactions.run((status) -> removeEach(statement, keys));
 		}
+	}
+
+	/** In one order, as two nodes may remove the same rows. */
+	private int removeEach(String statement, List<String> keys) {
+		return this.jdbc.batchUpdate(statement,
+				keys.stream().sorted().map((key) -> new Object[] { key }).toList()).length;
 	}
 
 	/** In JSON, other characters only occur within strings, where they can be escaped. */
@@ -407,23 +447,6 @@ final class WorkTables {
 			.forEach((unit) -> text
 				.append((unit < 0x80) ? Character.toString(unit) : "\\u" + HexFormat.of().toHexDigits((char) unit)));
 		return text.toString();
-	}
-
-	/** What a transaction has left of a start. */
-	enum Committed {
-
-		/** It was rolled back, or a relay has already passed it on. */
-		NOTHING,
-
-		/** A row that the relay finds. */
-		FOR_RELAY,
-
-		/** A row in another database or schema, as that of a tenant. */
-		ELSEWHERE,
-
-		/** A row, while the relay has not read any table. */
-		SOMEWHERE
-
 	}
 
 	/** The row of a step exists. The step's own code may violate a key, too. */

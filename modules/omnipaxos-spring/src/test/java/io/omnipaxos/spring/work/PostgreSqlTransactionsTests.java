@@ -7,7 +7,6 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 import io.omnipaxos.spring.Servers;
-import io.omnipaxos.spring.work.WorkTables.Committed;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +51,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 	void aStartIsLeftToTheRelayUnlessItIsInTheSchemaOfATenant() {
 		WorkTables tables = WorkTables.of(this.manager, "other", false);
 		tables.require();
-		tables.starts(StartRow.BEFORE_ALL, 0);
+		tables.starts(StartRow.BEFORE_ALL, 0, true);
 		String usual = this.jdbc.queryForObject("SELECT current_schema()", String.class);
 		String tenant = usual + "_acme";
 		this.jdbc.execute("CREATE SCHEMA " + tenant);
@@ -61,7 +60,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 		for (String schema : List.of(usual, tenant)) {
 			this.transactions.executeWithoutResult((status) -> {
 				this.jdbc.execute("SET search_path = " + schema);
-				found.add(tables.findStart(tables.addStart("{}")));
+				found.addAll(tables.findStarts(List.of(tables.addStart("{}"))).values());
 			});
 		}
 

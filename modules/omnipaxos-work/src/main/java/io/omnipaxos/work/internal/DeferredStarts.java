@@ -1,20 +1,37 @@
 package io.omnipaxos.work.internal;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * What transactions need for their starts. Nothing repeats a start that has no row, so it
- * can't wait for room in the heap, and gets that before the commit.
- */
+/** What transactions need for their starts. */
 public interface DeferredStarts {
 
-	/** Returns whether a start of this node is for a method without steps. */
-	boolean isJob(String start);
+	/**
+	 * Returns a start whose workflow only runs once a hold is released, or has expired.
+	 */
+	String hold(String start, String hold);
 
-	/** Counts a start against the limit of the heap until a future completes. */
+	/** Lets the workflows with a hold run. */
+	void release(String hold);
+
+	/**
+	 * Counts a start against the limit of the heap until a future completes. Nothing
+	 * repeats a start that has no row, so it can't wait for room, and gets that before
+	 * the commit.
+	 */
 	void reserve(String start, CompletableFuture<?> until);
 
-	/** Submits a start whose transaction has committed, however full the heap is now. */
-	CompletableFuture<Void> startReserved(String start);
+	/**
+	 * Submits committed starts that have no rows, however full the heap is now.
+	 * @return a future for each
+	 */
+	List<CompletableFuture<Void>> startReserved(List<String> starts);
+
+	/**
+	 * Submits committed starts, of which those that fail will be repeated. None overtakes
+	 * an earlier one of its key.
+	 * @return a future for each. It is refused if this node lacks the method
+	 */
+	List<CompletableFuture<Void>> startStored(List<String> starts);
 
 }

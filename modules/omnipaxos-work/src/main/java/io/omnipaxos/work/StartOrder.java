@@ -1,0 +1,33 @@
+package io.omnipaxos.work;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts that have to be stored in their order. Once one has failed and has to be
+ * repeated, the later ones fail too, because they would overtake it. Thread-safe.
+ */
+final class StartOrder {
+
+	private volatile @Nullable Throwable failure;
+
+	/** Sends a start, unless an earlier one has failed. */
+	CompletableFuture<Boolean> send(Supplier<CompletableFuture<Boolean>> start) {
+		Throwable earlier = this.failure;
+		return (earlier != null) ? CompletableFuture.failedFuture(earlier) : watch(start.get());
+	}
+
+	/** A start that is refused for good holds back no other. */
+	<R> CompletableFuture<R> watch(CompletableFuture<R> start) {
+		return start.whenComplete((result, thrown) -> {
+			if (thrown != null && Failure.causes(thrown)
+				.noneMatch((cause) -> cause instanceof WorkRefusedException
+						|| cause instanceof IllegalArgumentException)) {
+				this.failure = thrown;
+			}
+		});
+	}
+
+}
