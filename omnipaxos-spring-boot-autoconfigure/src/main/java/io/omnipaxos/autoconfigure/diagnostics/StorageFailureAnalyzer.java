@@ -26,6 +26,7 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 			process has opened the storage, stop it first. In a test, it may be the application of another test \
 			class, which Spring caches: set 'omnipaxos.storage.type=memory' or \
 			'spring.datasource.generate-unique-name=true', or close that application with @DirtiesContext.
+			Nodes with fixed IDs each need their own directory or H2 file, such as ./data/node-${omnipaxos.server.pid}.
 			If the disk is full, free some space. If data is damaged or missing, restore what is missing, or treat \
 			the storage as lost: see 'When a storage is lost' in docs/advanced/storages.md.""";
 

@@ -229,7 +229,7 @@ class FailureAnalyzerTests {
 			assertFails(storage);
 		}
 		assertThat(output).contains("APPLICATION FAILED TO START", "The storage of this node can't be opened",
-				"If another process has opened the storage, stop it first");
+				"If another process has opened the storage, stop it first", "each need their own directory");
 	}
 
 	/** Spring's tests keep the application of one class while that of the next starts. */
