@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
+import org.slf4j.event.Level;
 
 /** One attempt of a step that runs code of the application. */
 final class Attempt {
@@ -279,6 +280,7 @@ final class Attempt {
 			this.claimant.end();
 			end();
 			releaseAfterCode();
+			this.journal.host.returned(this.journal.work);
 			// The next step must not find the flag that this one has set.
 			Thread.interrupted();
 		}
@@ -411,9 +413,12 @@ final class Attempt {
 		Failure failure = Failure.of(thrown);
 		boolean last = this.options.isLast(attempt, thrown);
 		if (last || !RetryAfterException.isPoll(failure.reason())) {
-			logger.warn("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
-					this.journal.work.label(), attempt, ForeignText.of(failure.reason()),
-					isNew(failure) ? thrown : null);
+			logger
+				.atLevel(last ? Level.WARN
+						: this.setup.retryWarnings.next(this.journal.work.method(), System.nanoTime()))
+				.setCause(isNew(failure) ? thrown : null)
+				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
+						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));
 			IncidentReport.send(this.journal, this.name, attempt,
 					TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun), thrown);
 		}

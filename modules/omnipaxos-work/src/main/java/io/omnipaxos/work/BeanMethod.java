@@ -198,13 +198,25 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 
 	/** Returns an argument as JSON. */
 	String argument(Values values, Object argument) {
-		String json = Objects.requireNonNull(
-				values.write(argumentType(), Objects.requireNonNull(argument, "A workflow needs an argument")));
+		String json = write(values, Objects.requireNonNull(argument, "A workflow needs an argument"));
 		LimitKeys limit = keyLimit();
 		if (limit.most() > 0 && KeyLimits.find(json, limit.path()).isMissingNode()) {
 			throw missingKey(limit.path());
 		}
 		return json;
+	}
+
+	/** The publisher of an event may not know that one of its listeners is a job. */
+	private String write(Values values, Object argument) {
+		try {
+			return Objects.requireNonNull(values.write(argumentType(), argument));
+		}
+		catch (IllegalArgumentException ex) {
+			throw (this.job == null) ? ex : new IllegalArgumentException(
+					"The job %s can't store its argument. Pass a record of the declared type, with plain values. %s"
+						.formatted(name(), ex.getMessage()),
+					ex);
+		}
 	}
 
 	/**

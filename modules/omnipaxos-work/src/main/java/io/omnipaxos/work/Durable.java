@@ -45,7 +45,8 @@ public @interface Durable {
 
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
-	 * zero for any number. Those that wait, or are being undone, don't count.
+	 * zero for any number. Those that wait, or are being undone, don't count. With zero,
+	 * each node runs at most eight at a time if the method is a job.
 	 */
 	int atOnce() default 0;
 

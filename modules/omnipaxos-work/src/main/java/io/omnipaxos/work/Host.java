@@ -55,4 +55,8 @@ interface Host {
 
 	Setup setup();
 
+	/** Is told that the code of a step has returned, before that is stored. */
+	default void returned(Snapshot work) {
+	}
+
 }

@@ -91,13 +91,22 @@ record Queues(Reports reports) {
 		State state = this.reports.state(id, work);
 		if (state == State.RUNNING) {
 			tally.assigned.merge(work.worker, 1, Integer::sum);
+			if (queuedSince(work) < Math.min(work.since, tally.since) && isQueued(id, work)) {
+				tally.since = queuedSince(work);
+			}
 		}
 		else if (state == State.WAITING && isQueued(id, work)) {
-			tally.queue(1, (work.since < tally.since && !isBehindWaiting(id, work)) ? work.since : tally.since);
+			tally.queue(1,
+					(queuedSince(work) < tally.since && !isBehindWaiting(id, work)) ? queuedSince(work) : tally.since);
 		}
 		else {
 			tally.others.merge(state, 1, Integer::sum);
 		}
+	}
+
+	/** It outlasts a move to another worker, but includes no earlier wait for a key. */
+	private static long queuedSince(Work work) {
+		return (work.queuedSince != 0 && work.limitKey == null) ? work.queuedSince : work.since;
 	}
 
 	/**

@@ -42,6 +42,11 @@ final class RunQueue {
 	 */
 	private final Set<Ticket> starting = new LinkedHashSet<>();
 
+	private final JobLimit jobs = new JobLimit();
+
+	/** Whether the node stops, so that further runs only give their works back. */
+	private boolean leaving;
+
 	private boolean closed;
 
 	RunQueue(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
@@ -56,8 +61,25 @@ final class RunQueue {
 	 * @param suspect whether it may crash this node. Those run one after the other, so
 	 * that only the cause of the crashes fails
 	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
 	void add(Ticket run, boolean suspect) {
+		offer(run, suspect);
+		startNext();
+	}
+
+	/**
+	 * Adds runs that are no suspects. Threads take long to start, so all are queued
+	 * first, and the last one need not wait for a burst of another method.
+	 */
+	void addAll(List<Ticket> added) {
+		added.forEach((run) -> offer(run, false));
+		int left = added.size();
+		while (left > 0 && startNext()) {
+			left--;
+		}
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void offer(Ticket run, boolean suspect) {
 		CompletableFuture<Void> over = new CompletableFuture<>();
 		CompletableFuture<?> before;
 		synchronized (this) {
@@ -67,7 +89,12 @@ final class RunQueue {
 			before = suspect ? CompletableFuture.allOf(follow(run.id(), over), follow(SUSPECTS, over))
 					: follow(run.id(), over);
 		}
-		before.thenRun(() -> enqueue(run));
+		if (before.isDone()) {
+			enqueue(run);
+		}
+		else {
+			before.thenRun(() -> enqueue(run)).thenRun(this::startNext);
+		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -85,16 +112,14 @@ final class RunQueue {
 				this.queued.add(run.method(), run);
 			}
 		}
-		if (open) {
-			startNext();
-		}
-		else {
+		if (!open) {
 			// Not on this thread, as thousands may wait for each other.
 			this.setup.threads.startUrgent(() -> end(run, null));
 		}
 	}
 
-	private void startNext() {
+	/** Returns whether a run had its turn. */
+	private boolean startNext() {
 		Ticket run = takeNext();
 		if (run != null) {
 			try {
@@ -107,18 +132,34 @@ final class RunQueue {
 				}
 			}
 		}
+		return run != null;
 	}
 
 	private synchronized @Nullable Ticket takeNext() {
-		Ticket run = this.queued.poll();
+		Ticket run = this.queued.poll((method) -> this.leaving || this.jobs.allows(method, this.queued.taken(method)));
 		if (run != null) {
 			this.starting.add(run);
+			BeanMethod method = this.setup.methods.get(run.method());
+			this.jobs.begin(run,
+					method != null && method.job() != null && this.setup.limits.limit(method).atOnce() == 0);
 		}
 		return run;
 	}
 
+	/** The code of a step has returned. */
+	void returned(Snapshot work) {
+		boolean counted;
+		synchronized (this) {
+			counted = this.jobs.end(work.method(), (run) -> run.id().equals(work.id()));
+		}
+		if (counted) {
+			startNext();
+		}
+	}
+
 	private synchronized void threadEnded(Ticket run) {
 		this.queued.release(run.method());
+		this.jobs.end(run.method(), run::equals);
 	}
 
 	private void run(Ticket run) {
@@ -157,10 +198,11 @@ final class RunQueue {
 		return this.queued.first(most).toList();
 	}
 
-	/** Ends some of the runs that have not begun, and returns them. */
+	/** Ends some of the runs that have not begun as the node stops, and returns them. */
 	List<Ticket> drop(int most) {
 		List<Ticket> dropped;
 		synchronized (this) {
+			this.leaving = true;
 			dropped = (this.starting.isEmpty() ? this.queued.first(most) : this.starting.stream()).limit(most).toList();
 			dropped.forEach(this::withdraw);
 		}

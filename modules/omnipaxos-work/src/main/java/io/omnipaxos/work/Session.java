@@ -153,9 +153,9 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			}
 			if (!own.isEmpty()) {
 				// Under load, a local read would wait for many later commands.
-				this.table.readAfter(events.get(events.size() - 1).index(), (works) -> tickets(works, own))
-					.join()
-					.forEach((run) -> this.runs.add(run, false));
+				this.runs
+					.addAll(this.table.readAfter(events.get(events.size() - 1).index(), (works) -> tickets(works, own))
+						.join());
 			}
 			if (events.stream().anyMatch((event) -> event.value() instanceof WorkersChanged)) {
 				look();
@@ -353,6 +353,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public <R> void readSoon(Function<WorkTable, R> query, Consumer<R> receiver) {
 		this.table.readLocal(query).thenAccept(receiver);
+	}
+
+	@Override
+	public void returned(Snapshot work) {
+		this.runs.returned(work);
 	}
 
 	@Override

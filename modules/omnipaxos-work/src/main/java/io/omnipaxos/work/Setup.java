@@ -79,6 +79,8 @@ final class Setup {
 
 	final EndedJobs endedJobs = new EndedJobs();
 
+	final RetryWarnings retryWarnings = new RetryWarnings();
+
 	private final Map<Map.Entry<String, Outcome>, LongAdder> outcomes = new ConcurrentHashMap<>();
 
 	/** Absent for runs without a node. */

@@ -81,7 +81,7 @@ final class Starts {
 
 	private CompletableFuture<Boolean> submit(Start start, long seen, StartOrder order) {
 		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
-			return orEnqueue(start, order, this.table.submit(new Enqueue(start, seen, methodOf(start).code())));
+			return orEnqueue(start, order, this.table.submit(commandOf(start, seen)));
 		}
 		if (this.setup.lookups().areNeeded() || isBusy()) {
 			// An exception for an entry that is too large would otherwise come too late.
@@ -118,7 +118,11 @@ final class Starts {
 	private UserCommand<Boolean> commandOf(Start start) {
 		boolean sleeps = JobIds.timeOf(start.id()).isPresent() && isShort(start) && (this.archive != null
 				|| (this.setup.limits.limit(methodOf(start)).perSecond() > 0 && this.setup.upgraded.getAsBoolean()));
-		return sleeps ? new Enqueue(start, Enqueue.UNKNOWN, methodOf(start).code()) : start;
+		return sleeps ? commandOf(start, Enqueue.UNKNOWN) : start;
+	}
+
+	private Enqueue commandOf(Start start, long seen) {
+		return new Enqueue(start, seen, methodOf(start).code(), this.table.log().status().pid().value());
 	}
 
 	/** Evictions that this node has not seen yet may overtake a start. */

@@ -65,8 +65,9 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 	 *
 	 * @param seen a count of evictions at which the id had no work
 	 * @param code checksum of the method's class
+	 * @param sender the node that learns of it first, and so runs it if it is idle
 	 */
-	record Enqueue(Start start, long seen, long code) implements UserCommand<Boolean> {
+	record Enqueue(Start start, long seen, long code, long sender) implements UserCommand<Boolean> {
 
 		/** Stands for a count if the id may have been used at any time. */
 		static final long UNKNOWN = -1;
@@ -80,6 +81,11 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			}
 			Work work = this.start.newWork(at);
 			JobDelay.begin(id, work, this.code, at);
+			table.workers().forEach((number, worker) -> {
+				if (worker.works().isEmpty() && worker.isOn(this.sender)) {
+					table.latest = number - 1;
+				}
+			});
 			this.start.add(table, work, at);
 			return true;
 		}

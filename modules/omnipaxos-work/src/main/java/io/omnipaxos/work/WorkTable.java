@@ -46,7 +46,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	private final Map<Long, Worker> workers = new TreeMap<>();
 
 	/** Number of the worker that got a work last. */
-	private long latest = Work.NONE;
+	long latest = Work.NONE;
 
 	/** Works that no worker has the method for. */
 	private final Set<String> unassigned = new LinkedHashSet<>();

@@ -62,6 +62,10 @@ record Worker(String lock, Set<String> methods, Set<String> works) {
 			.orElse(null);
 	}
 
+	boolean isOn(long node) {
+		return this.lock.startsWith(PREFIX + node + "/");
+	}
+
 	boolean hasReleaseOf(Worker other) {
 		return this.lock.regionMatches(this.lock.lastIndexOf('/') + 1, other.lock, other.lock.lastIndexOf('/') + 1,
 				HALF_A_UUID);

@@ -17,7 +17,7 @@ class PlainCommandsTests {
 
 	static Stream<WorkCommand<?>> commands() {
 		return Stream.of(new UserCommand.Start("id", "receipts.send", "{\"order\":\"17\"}", null),
-				new UserCommand.Enqueue(new UserCommand.Start("id", "receipts.send", "17", null), Long.MAX_VALUE, 5),
+				new UserCommand.Enqueue(new UserCommand.Start("id", "receipts.send", "17", null), Long.MAX_VALUE, 5, 1),
 				new RunCommand.Store("id", 3, -Long.MAX_VALUE, "run",
 						new Step(Kind.RUN, Phase.DONE, "", null, 0, 0, 2)),
 				new RunCommand.End("id", 3, false, State.DONE, null));

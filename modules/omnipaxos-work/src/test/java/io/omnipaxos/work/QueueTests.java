@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
@@ -68,6 +69,34 @@ class QueueTests {
 		assertThat(this.service.availablePermits()).isEqualTo(30);
 		answer(this.work.resume("send"));
 		patiently().until(() -> this.calls.size() == 230);
+	}
+
+	@Test
+	@Tag("full")
+	void aNodeRunsEightJobsOfAMethodWithoutALimitAndTheirAgeOutlastsIt() {
+		for (int job = 0; job < 30; job++) {
+			answer(this.work.enqueue("export", job));
+		}
+		patiently().untilAsserted(
+				() -> assertThat(row("export")).returns(24, MethodRow::running).returns(6, MethodRow::queued));
+		assertThat(this.service.getQueueLength()).isEqualTo(24);
+		for (int job = 0; job < 30; job++) {
+			answer(this.work.enqueue("call", job));
+		}
+		patiently().until(() -> this.service.getQueueLength() == 54);
+
+		List<CompletableFuture<Void>> stops = IntStream.range(0, 3).mapToObj(this.cluster::stop).toList();
+		patiently().until(() -> this.cluster.look((table) -> table.unassigned().size() == 6));
+		IntStream.range(0, 9).forEach((job) -> answer(this.work.enqueue("export", job)));
+		this.cluster.pass(Duration.ofMinutes(6));
+		this.service.release(54);
+		stops.forEach(WorkCluster::answer);
+		this.cluster.startAgain(0);
+
+		patiently().until(() -> row("export").queued() == 7);
+		assertThat(row("export").queuedMillis()).isGreaterThanOrEqualTo(Duration.ofMinutes(6).toMillis());
+		this.service.release(15);
+		patiently().until(() -> answer(this.work.count()).get(State.RUNNING) == 0);
 	}
 
 	@Test
@@ -233,6 +262,16 @@ class QueueTests {
 		void send(String to, Steps steps) {
 			steps.run("render", (key) -> QueueTests.this.service.acquire());
 			steps.run("send", (key) -> QueueTests.this.calls.add(to));
+		}
+
+		@Durable(name = "export")
+		void export(Integer number) throws InterruptedException {
+			QueueTests.this.service.acquire();
+		}
+
+		@Durable(name = "call", atOnce = 100)
+		void call(Integer number) throws InterruptedException {
+			export(number);
 		}
 
 		@Durable(name = "limited", perSecond = 1)

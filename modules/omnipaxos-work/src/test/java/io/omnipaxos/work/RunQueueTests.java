@@ -44,6 +44,19 @@ class RunQueueTests {
 		assertThatSecondWaitsForFirst(queue);
 	}
 
+	@Test
+	void fewerJobsWaitForTheirEndsOnceAnotherMethodIsInUse() {
+		JobLimit limit = new JobLimit();
+		limit.begin(new Ticket("letter", 1, "newsletter", 0), true);
+		assertThat(limit.allows("newsletter", 100)).isTrue();
+
+		limit.begin(new Ticket("order", 2, "checkout", 0), false);
+
+		assertThat(limit.allows("newsletter", 31)).isTrue();
+		assertThat(limit.allows("newsletter", 32)).isFalse();
+		assertThat(limit.allows("checkout", 100)).isTrue();
+	}
+
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
 		end(2).complete(null);
 		end(3).complete(null);

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.OverloadedException;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;
@@ -93,8 +95,8 @@ class StartsTests {
 		WorkTable table = new WorkTable();
 		table.archive = new Archive();
 		Applied at = new Applied(1, Instant.now(), 0);
-		Enqueue first = new Enqueue(new Start(JobIds.next(at.time().plusSeconds(999)), "send", "1", null), 0, 0);
-		Enqueue second = new Enqueue(new Start(JobIds.next(), "send", "2", null), 0, 0);
+		Enqueue first = new Enqueue(new Start(JobIds.next(at.time().plusSeconds(999)), "send", "1", null), 0, 0, 1);
+		Enqueue second = new Enqueue(new Start(JobIds.next(), "send", "2", null), 0, 0, 1);
 
 		assertThat(first.applyTo(table, at)).isTrue();
 		assertThat(first.applyTo(table, at)).isFalse();
@@ -102,6 +104,20 @@ class StartsTests {
 
 		assertThatException().isThrownBy(() -> first.applyTo(table, at)).isInstanceOf(NotLoadedException.class);
 		assertThat(second.applyTo(table, at)).isTrue();
+	}
+
+	@Test
+	void theSenderOnlyGetsItsJobWhileItIsIdle() {
+		WorkTable table = new WorkTable();
+		List.of(1L, 2L, 3L)
+			.forEach((node) -> table.workers()
+				.put(node, new Worker(Worker.newLock(new NodeId(node), 0), Set.of("send"))));
+		List<String> ids = List.of(JobIds.next(), JobIds.next(), JobIds.next());
+
+		ids.forEach((id) -> new Enqueue(new Start(id, "send", "1", null), 0, 0, 2).applyTo(table,
+				new Applied(9, Instant.now(), 0)));
+
+		assertThat(ids).extracting((id) -> table.work(id).worker).containsExactly(2L, 3L, 1L);
 	}
 
 	private static String booking(String id, int length) {

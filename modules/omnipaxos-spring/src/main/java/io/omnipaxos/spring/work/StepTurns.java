@@ -24,11 +24,19 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 final class StepTurns implements TransactionExecutionListener {
 
+	/** Fewer turns can't spare one. */
+	private static final int ENOUGH = 4;
+
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<@Nullable PlainStep> current = new ThreadLocal<>();
 
 	/** Each semaphore gets a permit when its step gets a turn. */
 	private final FairQueue<Semaphore> queue;
+
+	/**
+	 * So many turns only go to a method that has none, as those of others may be long.
+	 */
+	private final int spare;
 
 	private final Duration patience;
 
@@ -41,6 +49,7 @@ final class StepTurns implements TransactionExecutionListener {
 	 */
 	StepTurns(int count, Duration patience) {
 		this.queue = new FairQueue<>(() -> count, 0);
+		this.spare = (count >= ENOUGH) ? 1 : 0;
 		this.patience = patience;
 	}
 
@@ -79,7 +88,7 @@ final class StepTurns implements TransactionExecutionListener {
 	}
 
 	private void grantNext() {
-		Semaphore next = this.queue.poll();
+		Semaphore next = this.queue.poll((method) -> this.queue.free() > this.spare || this.queue.taken(method) == 0);
 		if (next != null) {
 			next.release();
 		}

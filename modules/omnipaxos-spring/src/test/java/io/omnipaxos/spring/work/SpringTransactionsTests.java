@@ -350,7 +350,7 @@ class SpringTransactionsTests {
 	/** A data source that does not tell its size counts as a pool of ten. */
 	@Test
 	void stepsLeaveAFifthOfThePool() {
-		runSixTransactionalAndSixPlainSteps(8);
+		runSixTransactionalAndSixPlainSteps(7);
 	}
 
 	void runSixTransactionalAndSixPlainSteps(int atOnce) {
@@ -360,6 +360,8 @@ class SpringTransactionsTests {
 		ids.subList(6, 12).forEach((id) -> get(this.work.start(id, Orders::importInPlainStep, id)));
 
 		Awaitility.await().during(Duration.ofMillis(300)).until(() -> orders.attempts().get() == atOnce);
+		get(this.work.start("another method", Stays::book, "set"));
+		get(this.work.result("another method", Integer.class));
 		orders.ended().complete(0);
 		ids.forEach((id) -> get(this.work.result(id, Integer.class)));
 		assertThat(orders.attempts()).hasValue(12);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,16 @@ public final class FairQueue<T> {
 		return true;
 	}
 
-	/** Gives a place to the next element, or returns {@code null} if none gets one. */
-	public @Nullable T poll() {
-		String method = this.queues.keySet().stream().min(Comparator.comparingInt(this::taken)).orElse(null);
+	/**
+	 * Gives a place to the next element, or returns {@code null} if none gets one.
+	 * @param allowed tells which methods may have another place
+	 */
+	public @Nullable T poll(Predicate<String> allowed) {
+		String method = this.queues.keySet()
+			.stream()
+			.filter(allowed)
+			.min(Comparator.comparingInt(this::taken))
+			.orElse(null);
 		if (method == null || (this.total >= this.places.getAsInt() && taken(method) >= this.reserve)) {
 			return null;
 		}
@@ -82,7 +90,13 @@ public final class FairQueue<T> {
 		this.total--;
 	}
 
-	private int taken(String method) {
+	/** Returns how many of the shared places are free. */
+	public int free() {
+		return this.places.getAsInt() - this.total;
+	}
+
+	/** Returns how many places a method has. */
+	public int taken(String method) {
 		return this.taken.getOrDefault(method, 0);
 	}
 

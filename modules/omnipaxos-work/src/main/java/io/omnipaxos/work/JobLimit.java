@@ -1,0 +1,62 @@
+package io.omnipaxos.work;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the jobs that a node runs of each method without {@code atOnce}. Not
+ * thread-safe.
+ */
+final class JobLimit {
+
+	/**
+	 * So many are in their code. The heap and the pool of an application are made for the
+	 * threads that Spring Boot gives to {@code @Async}.
+	 */
+	private static final int CALLS = 8;
+
+	/**
+	 * So many have a thread while other methods are in use, whose commands would
+	 * otherwise wait behind the ends of hundreds of short jobs.
+	 */
+	private static final int RUNS_AMONG_OTHERS = 32;
+
+	private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** The runs whose code has not returned, by method. */
+	private final Map<String, Set<Ticket>> calling = new HashMap<>();
+
+	private @Nullable String latest;
+
+	private long sharedUntil = System.nanoTime();
+
+	boolean allows(String method, int threads) {
+		Set<Ticket> calls = this.calling.get(method);
+		return calls == null
+				|| (calls.size() < CALLS && (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
+	}
+
+	/** Notes a run of any method. */
+	void begin(Ticket run, boolean limited) {
+		if (this.latest != null && !this.latest.equals(run.method())) {
+			this.sharedUntil = System.nanoTime() + IN_USE_NANOS;
+		}
+		this.latest = run.method();
+		if (limited) {
+			this.calling.computeIfAbsent(run.method(), (first) -> new HashSet<>()).add(run);
+		}
+	}
+
+	/** Returns whether a run has counted that is now past its code. */
+	boolean end(String method, Predicate<Ticket> run) {
+		Set<Ticket> calls = this.calling.get(method);
+		return calls != null && calls.removeIf(run);
+	}
+
+}
