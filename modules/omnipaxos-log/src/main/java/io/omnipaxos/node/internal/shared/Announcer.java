@@ -73,8 +73,17 @@ final class Announcer {
 
 	/** Announces what is due, and returns the nanoseconds until it has more to do. */
 	long flush(long now, int instances) {
+		return flush(now, instances, false);
+	}
+
+	/**
+	 * Does the same for a writer that may have its next batch.
+	 * @param writing whether it has. In a busy cluster, the round trip would then cost
+	 * its callers more than a poll costs those who wait
+	 */
+	long flush(long now, int instances, boolean writing) {
 		long turn = this.announcedAt + PollPace.stretch(INTERVAL_NANOS, instances);
-		long rest = (now - this.hurryUntil >= 0) ? Math.min(turn - now, this.busyUntil - now) : 0;
+		long rest = (writing || now - this.hurryUntil >= 0) ? Math.min(turn - now, this.busyUntil - now) : 0;
 		if (this.due && rest <= 0) {
 			this.due = false;
 			this.announcedAt = now;

@@ -189,10 +189,12 @@ final class LogLoop extends StorageLoop {
 		long began = System.nanoTime();
 		List<Append> batches = nextAppends(all);
 		appendAndRead(all, batches);
+		takeRequests();
 		all.forEach(this::deliver);
 		all.forEach(this::offerSnapshot);
+		boolean writing = all.stream().anyMatch(LogFeed::hasProposals);
 		long untilAnnouncement = this.roster.anotherListens()
-				? this.announcer.flush(System.nanoTime(), this.roster.size()) : Long.MAX_VALUE;
+				? this.announcer.flush(System.nanoTime(), this.roster.size(), writing) : Long.MAX_VALUE;
 		if (!batches.isEmpty()) {
 			this.announcer.appended(began, System.nanoTime());
 		}

@@ -104,6 +104,18 @@ class WakingTests {
 		assertThat(this.sent).hasValue(1);
 	}
 
+	@Test
+	void aWaitingCallerDelaysNoBatchOfABusyCluster() {
+		this.announcer.found(new News(true, 200), MILLI);
+		this.announcer.hurry(MILLI);
+
+		this.announcer.flush(MILLI, 3, true);
+		assertThat(this.sent).hasValue(0);
+
+		this.announcer.flush(50 * MILLI, 3, true);
+		assertThat(this.sent).hasValue(1);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "2, 18, 10", "5, 18, 10", "6, 9, 20", "9, 6, 30", "40, 6, 30" })
 	void aLargerBusyClusterAnnouncesAndPollsLessOften(int instances, int announcements, int pollMillis) {
