@@ -30,6 +30,9 @@ final class Setup {
 
 	final Map<String, BeanMethod> methods = new ConcurrentHashMap<>();
 
+	/** The methods by the classes of references to them. A new method clears it. */
+	final Map<Class<?>, BeanMethod> references = new ConcurrentHashMap<>();
+
 	final Threads threads = new Threads();
 
 	/** The runs in progress, by the ids of their works. */
@@ -149,7 +152,10 @@ final class Setup {
 	}
 
 	BeanMethod referredTo(Serializable method) {
-		SerializedLambda reference = reference(method);
+		return this.references.computeIfAbsent(method.getClass(), (first) -> find(reference(method)));
+	}
+
+	private BeanMethod find(SerializedLambda reference) {
 		// Its first parameter is the bean, whereas several may extend the class of the
 		// method.
 		String descriptor = reference.getInstantiatedMethodType();

@@ -137,6 +137,7 @@ public final class WorkRunner {
 			throw new IllegalStateException("Add %s before the runner is started".formatted(method));
 		}
 		BeanMethod other = this.setup.methods.putIfAbsent(added.name(), added);
+		this.setup.references.clear();
 		if (other != null && !other.equals(added) && other.method().equals(method)) {
 			throw new IllegalArgumentException(
 					"Two beans have %s, so its workflows can't be told apart. Give one bean a subclass"
