@@ -28,6 +28,14 @@ interface Host {
 	}
 
 	/**
+	 * Submits a command without waiting for it. It is applied before the next one, unless
+	 * it is lost.
+	 */
+	default void tellSoon(Command<WorkTable, WorkCommand.Next> command) {
+		tell(command);
+	}
+
+	/**
 	 * Runs a query that sees all commands that were confirmed before.
 	 * @throws Unwind if another node may have the works before
 	 */

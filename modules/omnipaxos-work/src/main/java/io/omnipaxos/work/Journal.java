@@ -321,7 +321,12 @@ final class Journal {
 	 */
 	void store(Branch current, String name, Step step, boolean committed) {
 		try {
-			tell(current, storing(name, step));
+			if (endsJob(step)) {
+				this.host.tellSoon(storing(name, step));
+			}
+			else {
+				tell(current, storing(name, step));
+			}
 		}
 		catch (WorkRefusedException ex) {
 			if (!this.undoing && !committed) {
@@ -336,6 +341,12 @@ final class Journal {
 			throw unstorable(current, name, ex);
 		}
 		this.work.steps().put(name, step);
+	}
+
+	/** Such a step can share its commit with the end, which does not depend on it. */
+	private boolean endsJob(Step step) {
+		return this.method.job() != null && !this.work.child() && step.kind() == Kind.RUN && step.isDone()
+				&& step.text() == null;
 	}
 
 	static Unwind unstorable(Branch current, String name, Throwable ex) {

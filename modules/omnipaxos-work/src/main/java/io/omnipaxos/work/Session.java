@@ -340,6 +340,13 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
+	public void tellSoon(Command<WorkTable, WorkCommand.Next> command) {
+		if (this.table.submit(command).isCompletedExceptionally()) {
+			tell(command);
+		}
+	}
+
+	@Override
 	public <R extends @Nullable Object> R read(Function<WorkTable, R> query) {
 		return ask(() -> this.table.read(query));
 	}
