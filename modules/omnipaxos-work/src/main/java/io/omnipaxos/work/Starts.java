@@ -40,7 +40,7 @@ final class Starts {
 	/** Whether some are being looked up, which later ones must not overtake. */
 	private boolean busy;
 
-	/** Generated ids that are about to be submitted, with their {@link Enqueue#seen}. */
+	/** Generated ids of committed starts, with their counts of evictions. */
 	private final Map<String, Long> unused = new ConcurrentHashMap<>();
 
 	/**

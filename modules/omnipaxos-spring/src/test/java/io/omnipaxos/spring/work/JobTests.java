@@ -102,6 +102,22 @@ class JobTests {
 	}
 
 	@Test
+	void anInnerTransactionHasItsOwnStarts() {
+		start(Jobs.class);
+		TransactionTemplate separate = new TransactionTemplate(this.manager);
+		separate.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
+		separate.executeWithoutResult((outer) -> {
+			this.work.enqueue("before", Jobs::now, "x").join();
+			separate.executeWithoutResult((inner) -> this.work.enqueue("inner", Jobs::now, "x").join());
+			assertThat(this.work.status("inner").join()).isPresent();
+			assertThat(this.work.status("before").join()).isEmpty();
+			this.work.enqueue("after", Jobs::now, "x").join();
+		});
+
+		assertThat(List.of("before", "after")).allMatch((id) -> this.work.status(id).join().isPresent());
+	}
+
+	@Test
 	void aTransactionalJobIsRolledBackUntilItsAttemptsAreUsedUpAndCommitsWithItsResult() {
 		start(Jobs.class);
 		String id = this.work.enqueue(Jobs::bill, 3).join();

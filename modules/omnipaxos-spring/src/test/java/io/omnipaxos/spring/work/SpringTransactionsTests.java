@@ -191,21 +191,6 @@ class SpringTransactionsTests {
 	}
 
 	@Test
-	void anInnerTransactionHasItsOwnStarts() {
-		TransactionTemplate separate = new TransactionTemplate(this.manager);
-		separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-		this.transactions.executeWithoutResult((outer) -> {
-			get(this.work.start("before", Orders::fulfil, "book"));
-			separate.executeWithoutResult((inner) -> get(this.work.start("inner", Orders::fulfil, "book")));
-			assertThat(get(this.work.status("inner"))).isPresent();
-			assertThat(get(this.work.status("before"))).isEmpty();
-			get(this.work.start("after", Orders::fulfil, "book"));
-		});
-
-		assertThat(List.of("before", "after")).allMatch((id) -> get(this.work.status(id)).isPresent());
-	}
-
-	@Test
 	void aStartThatACrashHasLeftInTheTableIsPassedOn() {
 		this.transactions.executeWithoutResult((status) -> {
 			get(this.work.start("crashed", Orders::fulfil, "book"));
