@@ -2,7 +2,6 @@ package io.omnipaxos.storage.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,6 +30,13 @@ final class JdbcWorkflowTable implements WorkflowTable {
 	/** Has a row even if the query finds none, to tell whether a replica has answered. */
 	private static final String ON_PRIMARY = "select found.*, %s as on_standby from (select 1 as one) anchor"
 			+ " left join (%s) found on 1 = 1";
+
+	/**
+	 * Until PostgreSQL has analysed the table, it would read all rows for a list of IDs.
+	 * The limit makes it look up each ID, and the sum rules out the other indexes.
+	 */
+	private static final String EACH_ID = "select %s from unnest(array[%s]) asked,"
+			+ " lateral (select * from omnipaxos_workflow where id = asked and log_id + 0 = ? limit 1) one";
 
 	private static final String LAST_OF_RANGE = "select max(id) from"
 			+ " (select id from omnipaxos_workflow where id > ? order by id limit %s) found".formatted(IDS_AT_ONCE);
@@ -86,39 +92,42 @@ final class JdbcWorkflowTable implements WorkflowTable {
 			return;
 		}
 		this.connection.write(UNWRITABLE, (session) -> {
-			List<@Nullable Object> values = new ArrayList<>();
 			// Writers that lock their rows in the same order can't deadlock.
-			rows.stream()
+			List<List<@Nullable Object>> values = rows.stream()
 				.sorted(Comparator.comparing((row) -> row.head().id()))
-				.forEach((row) -> values
-					.addAll(WorkflowColumns.values(session.sql(), row, this.log, this.cluster, deadline)));
+				.map((row) -> WorkflowColumns.values(session.sql(), row, this.log, this.cluster, deadline))
+				.toList();
 			return Sql.change(session.connection(), WorkflowColumns.upsert(session.sql(), rows.size()),
-					values.toArray());
+					WorkflowColumns.parameters(session, values));
 		});
 	}
 
 	@Override
 	public List<Head> heads(Collection<String> ids) {
 		return ids.isEmpty() ? List.of() : this.connection.read(UNREADABLE, (session) -> onPrimary(session,
-				withIds(ids).select(WorkflowColumns.HEAD), "", (row) -> WorkflowColumns.head(session.sql(), row)));
+				lookUp(session, WorkflowColumns.HEAD, ids), "", (row) -> WorkflowColumns.head(session.sql(), row)));
 	}
 
 	@Override
 	public List<WorkflowRow> rows(Collection<String> ids) {
 		return ids.isEmpty() ? List.of() : this.connection.read(UNREADABLE, (session) -> onPrimary(session,
-				withIds(ids).select(WorkflowColumns.ROW), "", (row) -> WorkflowColumns.row(session.sql(), row)));
+				lookUp(session, WorkflowColumns.ROW, ids), "", (row) -> WorkflowColumns.row(session.sql(), row)));
 	}
 
 	@Override
 	public List<Head> line(String line, long place, String id, long until, int most) {
 		return this.connection.read(UNREADABLE, (session) -> {
-			Clause where = ofLog().and("line = ? and place <= ?", line, until);
+			// For an equality, MariaDB would read the line from its beginning.
+			Clause where = (session.sql() == SharedSql.MYSQL)
+					? new Clause("log_id >= ? and log_id <= ? and line >= ? and line <= ?",
+							List.of(this.log, this.log, line, line))
+					: ofLog().and("line = ?", line);
+			where = where.and("place <= ?", until);
 			// Each server begins in the middle of its index for another of these forms.
 			where = (session.sql() == SharedSql.POSTGRESQL)
 					? where.and("(place, id) > (?, ?)", place, WorkflowColumns.escape(id))
 					: where.and("place >= ? and (place > ? or id > ?)", place, place, WorkflowColumns.escape(id));
-			return onPrimary(session,
-					where.first(order(session, "line, log_id, ", "place, id"), most).select(WorkflowColumns.HEAD),
+			return onPrimary(session, where.first("line, log_id, place, id", most).select(WorkflowColumns.HEAD),
 					" order by place, id", (row) -> WorkflowColumns.head(session.sql(), row));
 		});
 	}
@@ -140,16 +149,11 @@ final class JdbcWorkflowTable implements WorkflowTable {
 
 	@Override
 	public List<Head> latest(Selection selection, int most) {
-		String order = this.connection.read(UNREADABLE,
-				(session) -> order(session, "state desc, log_id desc, ", "started_at desc"));
-		return heads(selected(selection).first(order, most));
-	}
-
-	/**
-	 * H2 only uses an index for an order from its first column, and MariaDB then sorts.
-	 */
-	private static String order(Session session, String fixed, String rest) {
-		return (session.sql() == SharedSql.MYSQL) ? rest : fixed + rest;
+		// H2 only uses an index for an order from its first column, and MariaDB then
+		// sorts.
+		String fixed = this.connection.read(UNREADABLE,
+				(session) -> (session.sql() == SharedSql.MYSQL) ? "" : "state desc, log_id desc, ");
+		return heads(selected(selection).first(fixed + "started_at desc", most));
 	}
 
 	private List<Head> heads(Clause where) {
@@ -224,8 +228,22 @@ final class JdbcWorkflowTable implements WorkflowTable {
 		return new Clause("log_id = ?", List.of(this.log));
 	}
 
+	private Clause lookUp(Session session, String columns, Collection<String> ids) {
+		if (session.sql() != SharedSql.POSTGRESQL) {
+			return withIds(ids).select(columns);
+		}
+		List<Object> values = Stream
+			.<Object>concat(ids.stream().distinct().map(WorkflowColumns::escape), Stream.of(this.log))
+			.toList();
+		return new Clause(EACH_ID.formatted(columns, marks(values.size() - 1)), values);
+	}
+
+	private static String marks(int count) {
+		return String.join(", ", Collections.nCopies(count, "?"));
+	}
+
 	private Clause withIds(Collection<String> ids) {
-		return ofLog().and("id in (%s)".formatted(String.join(", ", Collections.nCopies(ids.size(), "?"))),
+		return ofLog().and("id in (%s)".formatted(marks(ids.size())),
 				ids.stream().map(WorkflowColumns::escape).toArray());
 	}
 

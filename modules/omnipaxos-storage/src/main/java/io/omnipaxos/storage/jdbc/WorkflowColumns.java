@@ -10,12 +10,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.storage.jdbc.KeptConnection.Session;
 import org.jspecify.annotations.Nullable;
 
 /** How a {@link WorkflowRow} is written to the columns of its table, and read. */
@@ -36,13 +38,21 @@ final class WorkflowColumns {
 			+ " ?::timestamp(3) with time zone, ?::timestamp(3) with time zone, ?::varchar, ?::varchar, ?::varchar,"
 			+ " ?::varchar, ?::varchar, ?::bigint, ?::integer, ?::varchar, case when %s < ?::bigint then ?::bigint end)";
 
-	/** After the deadline, the revision is null, which the table refuses. */
-	private static final String VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, case when %s < ? then ? end)";
+	/**
+	 * With an array for each column, PostgreSQL plans one short statement for any number
+	 * of rows. After the deadline, the revision is null, which the table refuses.
+	 */
+	private static final String ARRAYS = """
+			select %s, case when %%s < deadline then revision end
+			from unnest(?, ?::bigint[], ?, ?, ?, ?::timestamptz[], ?::timestamptz[], ?, ?, ?, ?, ?, ?::bigint[],
+			?::integer[], ?, ?::bigint[], ?::bigint[]) fresh (%1$s, deadline, revision)"""
+		.formatted(ALL.replace(", revision", ""));
 
 	/**
 	 * Without its strict mode, MySQL takes the null for zero. An overflow always fails.
 	 */
-	private static final String MYSQL_VALUES = VALUES.replace(" end)", " else ~0 + 1 end)");
+	private static final String MYSQL_VALUES = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
+			+ " case when %s < ? then ? else ~0 + 1 end)";
 
 	/** Unicode reserves this character for such internal uses. */
 	private static final String ESCAPE = "\uffff";
@@ -60,15 +70,12 @@ final class WorkflowColumns {
 	private WorkflowColumns() {
 	}
 
-	/** Returns the statement that takes the {@link #values} of so many rows. */
+	/** Returns the statement that takes the {@link #parameters} of so many rows. */
 	static String upsert(SharedSql sql, int rows) {
-		String row = switch (sql) {
-			case POSTGRESQL -> VALUES;
-			case MYSQL -> MYSQL_VALUES;
-			case H2 -> H2_VALUES;
-		};
-		String values = String.join(", ", Collections.nCopies(rows, row.formatted(sql.now())));
-		String insert = "insert into omnipaxos_workflow (%s) values %s".formatted(ALL, values);
+		String row = ((sql == SharedSql.H2) ? H2_VALUES : MYSQL_VALUES).formatted(sql.now());
+		String values = (sql == SharedSql.POSTGRESQL) ? ARRAYS.formatted(sql.now())
+				: "values " + String.join(", ", Collections.nCopies(rows, row));
+		String insert = "insert into omnipaxos_workflow (%s) %s".formatted(ALL, values);
 		return switch (sql) {
 			case POSTGRESQL ->
 				"%s on conflict (id, log_id) do update set %s where omnipaxos_workflow.revision < excluded.revision"
@@ -76,7 +83,7 @@ final class WorkflowColumns {
 			case MYSQL -> "%s on duplicate key update %s".formatted(insert,
 					assignments("if(revision < values(revision), values(%1$s), %1$s)"::formatted));
 			case H2 -> """
-					merge into omnipaxos_workflow known using (values %s) fresh (%s)
+					merge into omnipaxos_workflow known using (%s) fresh (%s)
 					on known.id = fresh.id and known.log_id = fresh.log_id
 					when matched and (known.revision < fresh.revision) is not false then update set %s
 					when not matched then insert (%2$s) values (fresh.%s)""".formatted(values, ALL,
@@ -88,6 +95,21 @@ final class WorkflowColumns {
 		return CHANGING.stream()
 			.map((column) -> column + " = " + value.apply(column))
 			.collect(Collectors.joining(", "));
+	}
+
+	/** Arranges the {@link #values} of at least one row. */
+	static Object[] parameters(Session session, List<List<@Nullable Object>> rows) throws SQLException {
+		if (session.sql() != SharedSql.POSTGRESQL) {
+			return rows.stream().flatMap(List::stream).toArray();
+		}
+		Object[] arrays = new Object[rows.get(0).size()];
+		for (int i = 0; i < arrays.length; i++) {
+			int column = i;
+			arrays[column] = session.connection()
+				.createArrayOf("text",
+						rows.stream().map((row) -> Objects.toString(row.get(column), null)).toArray(String[]::new));
+		}
+		return arrays;
 	}
 
 	static List<@Nullable Object> values(SharedSql sql, WorkflowRow row, long log, String cluster, long deadline) {
@@ -135,8 +157,18 @@ final class WorkflowColumns {
 
 	/** JSON has its own escapes, so its readers get the same value. */
 	private static @Nullable String json(@Nullable String text) {
-		return (text != null) ? UNSTORABLE_IN_JSON.matcher(text)
-			.replaceAll((found) -> "\\\\u" + Integer.toHexString(found.group().charAt(0))) : null;
+		return (text != null && hasSurrogate(text)) ? UNSTORABLE_IN_JSON.matcher(text)
+			.replaceAll((found) -> "\\\\u" + Integer.toHexString(found.group().charAt(0))) : text;
+	}
+
+	/** The pattern takes many times as long to find nothing. */
+	private static boolean hasSurrogate(String text) {
+		for (int i = 0; i < text.length(); i++) {
+			if (Character.isSurrogate(text.charAt(i))) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 }

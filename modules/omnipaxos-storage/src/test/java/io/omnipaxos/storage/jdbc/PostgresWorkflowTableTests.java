@@ -3,6 +3,7 @@ package io.omnipaxos.storage.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -14,6 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /** The table of workflows on PostgreSQL. */
 @Tag("full")
@@ -84,6 +86,20 @@ class PostgresWorkflowTableTests extends WorkflowTableContract {
 		try (WorkflowTable narrow = tableIn(latin)) {
 			assertThat(narrow.prepare(true)).contains("needs a database with the encoding UTF8");
 		}
+	}
+
+	@Test
+	void aLookupReadsOnlyItsRowsBeforeTheTableIsAnalysed() {
+		List<String> ids = IntStream.range(0, 3000).mapToObj("order-%s"::formatted).toList();
+		this.table.write(ids.stream().map((id) -> waiting(id, 1)).toList(), NEVER);
+
+		assertThat(this.table.heads(ids.subList(0, 500))).hasSize(500);
+
+		// A session reports its counts at the latest when it ends.
+		this.table.close();
+		await().untilAsserted(() -> assertThat(texts("select seq_tup_read + idx_tup_fetch from pg_stat_user_tables"
+				+ " where relid = 'omnipaxos_workflow'::regclass"))
+			.containsExactly("500"));
 	}
 
 	private PGSimpleDataSource copy() {

@@ -244,7 +244,7 @@ abstract class WorkflowTableContract {
 		return heads.stream().map(Head::id).toList();
 	}
 
-	private List<String> texts(String query) {
+	List<String> texts(String query) {
 		try (Connection connection = this.database.getConnection()) {
 			return Sql.rows(connection, query, (row) -> row.getString(1));
 		}
