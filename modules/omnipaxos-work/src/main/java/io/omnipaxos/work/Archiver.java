@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.lock.internal.LockLoop;
 import io.omnipaxos.node.state.Replicated;
@@ -143,6 +144,9 @@ final class Archiver {
 		if (this.objection != null || (!oldest && System.nanoTime() - this.begun > MINUTE.toNanos())) {
 			works.history().ends.dropBefore(this.setup.clock.millis() - MINUTE.toMillis());
 		}
+		Room room = Room.of(this.table.log());
+		works.history().ends.spareBytes = (oldest && this.lookups.hasTable)
+				? Math.max(0, room.limit() - room.used()) / 4 : 0;
 		return new View(oldest, works.archive != null, works.archive != null && works.archive.evictions() > 0,
 				oldest && works.archive == null && isNeeded(works), works.finished.time());
 	}

@@ -306,8 +306,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public CompletableFuture<Void> erase(String id) {
-		return this.calls
-			.forCaller(this.calls.change(id, () -> new Eraser(this.table, this.setup, this.calls).erase(id)));
+		return this.calls.forCaller(new Eraser(this.table, this.setup, this.calls, this.results).erase(id));
 	}
 
 	@Override

@@ -197,7 +197,7 @@ public interface DurableWork {
 	/**
 	 * Erases the argument, the result, the progress and the steps of a finished workflow,
 	 * and those of its children. Its id stays taken, and {@link #result} fails from now
-	 * on.
+	 * on. After {@link #cancel}, it waits up to ten seconds for the compensations.
 	 * @return future that completes once no call or query returns the values. They leave
 	 * the stored log with its next snapshot, within a day by default
 	 */

@@ -5,17 +5,35 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.UserCommand.Erase;
 import org.jspecify.annotations.Nullable;
 
 /** Erases the values of a finished work and of its descendants. */
-record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls) {
+record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results results) {
 
 	private static final int AT_ONCE = 100;
 
+	/** A compensation may fail for long, or wait for the caller's transaction. */
+	private static final long UNDOING_SECONDS = 10;
+
+	/** Waits for a work that was cancelled, without holding up other calls for it. */
 	CompletableFuture<Void> erase(String id) {
+		return this.calls.after(id, () -> this.calls.read(id, (reports) -> reports.work(id).cancelling))
+			.thenCompose((cancelling) -> cancelling ? awaitEnd(id) : CompletableFuture.completedFuture(true))
+			.thenCompose((waited) -> this.calls.change(id, () -> eraseFamily(id)));
+	}
+
+	/** Its outcome is of no interest, and the next check refuses one without an end. */
+	private CompletableFuture<Boolean> awaitEnd(String id) {
+		return this.results.of(id, Object.class)
+			.orTimeout(UNDOING_SECONDS, TimeUnit.SECONDS)
+			.handle((result, failure) -> true);
+	}
+
+	private CompletableFuture<Void> eraseFamily(String id) {
 		return this.calls.read(id, (reports) -> {
 			Erase.check(id, reports.work(id));
 			return Member.of(id, reports.work(id));

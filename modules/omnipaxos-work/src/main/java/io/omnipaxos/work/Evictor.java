@@ -136,7 +136,7 @@ final class Evictor {
 
 	/** Callers may also start works faster than these settle. */
 	private boolean rests(Work work, Shares shares, long now) {
-		return work.state == WorkStatus.State.WAITING && work.position == null
+		return work.state == WorkStatus.State.WAITING && work.position == null && !work.steps.isEmpty()
 				&& (now - work.since >= shares.settling().toMillis()
 						|| !this.setup.room().admission().isBelow(Levels.HALF))
 				&& work.due() - now > 4 * shares.lookahead().toMillis();

@@ -35,6 +35,8 @@ final class Starts {
 
 	private final Setup setup;
 
+	private final Growth growth;
+
 	private final Deque<Pending> waiting = new ArrayDeque<>();
 
 	/** Whether some are being looked up, which later ones must not overtake. */
@@ -51,6 +53,7 @@ final class Starts {
 	Starts(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
 		this.setup = setup;
+		this.growth = new Growth(table.log());
 	}
 
 	/**
@@ -83,7 +86,7 @@ final class Starts {
 		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
 			return orEnqueue(start, order, this.table.submit(commandOf(start, seen)));
 		}
-		if (this.setup.lookups().areNeeded() || isBusy()) {
+		if (this.setup.lookups().areNeeded() || isBusy() || isBurst()) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
 			return enqueue(start, order);
@@ -96,7 +99,7 @@ final class Starts {
 	 */
 	private boolean maySkipLookup(Start start) {
 		return this.archive != null && isShort(start) && !isOrdered(start)
-				&& this.setup.room().admission().isBelow(Levels.HALF);
+				&& this.setup.room().admission().isBelow(Levels.HALF) && !isBurst();
 	}
 
 	/** Returns whether a limit lets the works of a method run one after the other. */
@@ -172,7 +175,7 @@ final class Starts {
 	private void next() {
 		List<Pending> batch = take();
 		// Otherwise, the callers that came during the node's start would keep this busy.
-		while (!batch.isEmpty() && !this.setup.lookups().areNeeded()) {
+		while (!batch.isEmpty() && !this.setup.lookups().areNeeded() && !isBurst()) {
 			batch.forEach((pending) -> pending.follow(orEnqueue(pending.start(), pending.order(), send(pending))));
 			batch = take();
 		}
@@ -223,8 +226,12 @@ final class Starts {
 
 	private boolean hasToWait(WorkTable works) {
 		Room room = Room.of(this.table.log());
-		return works.archive != null && works.archive.isBehind(this.setup.clock.millis())
-				&& 100 * room.used() / room.limit() >= Levels.HALF;
+		return isBurst() || (works.archive != null && works.archive.isBehind(this.setup.clock.millis())
+				&& 100 * room.used() / room.limit() >= Levels.HALF);
+	}
+
+	private boolean isBurst() {
+		return this.setup.lookups().hasTable && this.growth.isTooFast();
 	}
 
 	/** A start that finds its id not loaded stays incomplete, and is tried again. */

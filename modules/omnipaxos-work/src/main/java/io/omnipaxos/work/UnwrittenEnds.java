@@ -20,6 +20,9 @@ final class UnwrittenEnds {
 
 	private long bytes;
 
+	/** The writer may keep so many bytes more, as no other node makes up for its loss. */
+	long spareBytes;
+
 	private boolean wanted = true;
 
 	/** Whether a work may have ended that has no row, and is not among these. */
@@ -53,7 +56,7 @@ final class UnwrittenEnds {
 		Iterator<End> oldest = this.ends.values().iterator();
 		while (oldest.hasNext()) {
 			End end = oldest.next();
-			if (end.work().work.since >= time && (this.bytes <= MAX_BYTES || !oldest.hasNext())) {
+			if (end.work().work.since >= time && (this.bytes <= MAX_BYTES + this.spareBytes || !oldest.hasNext())) {
 				return;
 			}
 			oldest.remove();

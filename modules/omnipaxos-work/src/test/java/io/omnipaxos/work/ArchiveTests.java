@@ -283,6 +283,8 @@ class ArchiveTests {
 				.withMessageContaining("its result was erased");
 			assertThatException().isThrownBy(() -> answer(work.erase("order-2")))
 				.withMessageContaining("can't be erased before it is finished");
+			answer(work.cancel("order-2").thenCompose((cancelled) -> work.erase("order-2")));
+			assertThat(sql("select argument from omnipaxos_workflow where id = 'order-2'")).containsOnlyNulls();
 		}
 	}
 
