@@ -1,8 +1,10 @@
 package io.omnipaxos.benchmarks.capacity;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +26,15 @@ public final class CapacityBenchmark {
 
 	private static final String SECRET = UUID.randomUUID().toString();
 
+	/** DBOS keeps neither queued nor finished workflows in its heap, so few suffice. */
+	private static final int FEWER_ON_DBOS = 100;
+
 	private CapacityBenchmark() {
 	}
 
 	/**
 	 * Takes lists of kinds, heaps and collectors, the length of a value, and a storage.
-	 * Or takes {@code table}, a number of workflows, and a list of kinds.
+	 * Or takes {@code table}, a number of workflows, and lists of kinds and libraries.
 	 */
 	public static void main(String[] arguments) throws IOException, InterruptedException {
 		if (arguments.length > 0 && arguments[0].equals("table")) {
@@ -64,27 +69,47 @@ public final class CapacityBenchmark {
 	}
 
 	private static void fillTable(String[] arguments) throws IOException, InterruptedException {
-		List<String> kinds = List.of("backlog", "sleeping", "finished");
-		int workflows = (arguments.length > 1) ? Integer.parseInt(arguments[1]) : 1_000_000;
-		System.out
-			.println("| kind | workflows | added a second | heap used, MB | start, s | first page, ms | answer, ms |");
-		System.out.println("|---|--:|--:|--:|--:|--:|--:|");
-		for (String kind : (arguments.length > 2) ? choices(arguments[2], kinds) : kinds) {
-			Path directory = Files.createTempDirectory("capacity");
-			for (TableRun.Result result : measureTable(Kind.valueOf(kind.toUpperCase(Locale.ROOT)), workflows,
-					List.of("-Xms256m", "-Xmx256m", "-XX:+UseSerialGC", "-Dcharacters=1000"), directory)) {
-				System.out.printf(Locale.ROOT, "| %s | %,d | %,d | %d | %.1f | %d | %s |%n", kind, result.workflows(),
-						result.rate(), result.heap() >> 20, result.start().toMillis() / 1000.0,
-						result.page().toMillis(), result.answer().isNegative() ? "" : result.answer().toMillis());
+		String[] chosen = { "table", "1000000", "backlog,sleeping,finished", "omnipaxos,dbos" };
+		System.arraycopy(arguments, 0, chosen, 0, Math.min(arguments.length, chosen.length));
+		List<String> options = List.of("-Xms256m", "-Xmx256m", "-XX:+UseSerialGC", "-Dcharacters=1000");
+		System.out.printf("| library | kind | %s |%n|---|---|%s%n", TableRun.Result.COLUMNS, "--:|".repeat(9));
+		for (String library : choices(chosen[3], List.of("omnipaxos", "dbos"))) {
+			boolean ours = library.equals("omnipaxos");
+			for (String kind : choices(chosen[2], List.of("backlog", "sleeping", "finished"))) {
+				if (!ours && kind.equals("sleeping")) {
+					// On JDK 17, each sleeper holds one of a fixed number of threads.
+					continue;
+				}
+				Path directory = Files.createTempDirectory("capacity");
+				new TableRun(Kind.valueOf(kind.toUpperCase(Locale.ROOT)), ours ? shop(options) : dbos(options),
+						directory)
+					.run(Integer.parseInt(chosen[1]) / (ours ? 1 : FEWER_ON_DBOS),
+							(result) -> System.out.printf("| %s | %s | %s |%n", library, kind, result.cells()));
+				FileSystemUtils.deleteRecursively(directory);
 			}
-			FileSystemUtils.deleteRecursively(directory);
 		}
 	}
 
 	static List<TableRun.Result> measureTable(Kind kind, int workflows, List<String> options, Path directory)
 			throws IOException, InterruptedException {
-		return withInstances(options, false, directory,
-				(first, second) -> new TableRun(kind, first, second).run(workflows));
+		List<TableRun.Result> results = new ArrayList<>();
+		new TableRun(kind, shop(options), directory).run(workflows, results::add);
+		return results;
+	}
+
+	private static List<String> shop(List<String> options) {
+		return with(options, "-cp", System.getProperty("java.class.path"), Shop.class.getName());
+	}
+
+	private static List<String> dbos(List<String> options) throws IOException {
+		Path target = Path.of("benchmarks/database/target");
+		return with(options, "-cp",
+				target.resolve("classes") + File.pathSeparator + Files.readString(target.resolve("classpath.txt")),
+				"io.omnipaxos.benchmarks.database.DbosShop");
+	}
+
+	private static List<String> with(List<String> words, String... more) {
+		return Stream.concat(words.stream(), Stream.of(more)).toList();
 	}
 
 	private static List<String> choices(String argument, Collection<String> known) {
@@ -103,22 +128,18 @@ public final class CapacityBenchmark {
 	 */
 	static Result measure(Kind kind, List<String> options, boolean files, Path directory)
 			throws IOException, InterruptedException {
-		return withInstances(options, files || kind.rests(), directory,
-				(first, second) -> new CapacityRun(kind, first, second).run());
-	}
-
-	private static <R> R withInstances(List<String> options, boolean files, Path directory, Run<R> run)
-			throws IOException, InterruptedException {
+		List<String> program = shop(with(options, Instance.FIRST_COMPILER));
 		List<Integer> ports = FreePorts.take(3);
 		try (DatabaseServer database = DatabaseServer.postgreSql(directory, ports.get(0))) {
 			IntFunction<List<String>> settings = (node) -> Stream
 				.concat(Stream.of("--spring.datasource.url=" + database.url()),
-						files ? inFiles(node, ports, directory) : Stream.of("--omnipaxos.cluster.discovery=database",
-								"--omnipaxos.storage.jdbc.initialize-schema=always"))
+						(files || kind.rests()) ? inFiles(node, ports, directory)
+								: Stream.of("--omnipaxos.cluster.discovery=database",
+										"--omnipaxos.storage.jdbc.initialize-schema=always"))
 				.toList();
-			try (Instance first = new Instance(directory.resolve("1"), ports.get(1), options, settings.apply(1));
-					Instance second = new Instance(directory.resolve("2"), ports.get(2), options, settings.apply(2))) {
-				return run.on(first, second);
+			try (Instance first = new Instance(directory.resolve("1"), ports.get(1), program, settings.apply(1));
+					Instance second = new Instance(directory.resolve("2"), ports.get(2), program, settings.apply(2))) {
+				return new CapacityRun(kind, first, second).run();
 			}
 		}
 	}
@@ -129,12 +150,6 @@ public final class CapacityBenchmark {
 					"peers.2=http://127.0.0.1:" + ports.get(2), "transport.secret=" + SECRET, "storage.type=file",
 					"storage.file.path=" + directory.resolve(node + "/logs"))
 			.map((setting) -> "--omnipaxos." + setting);
-	}
-
-	private interface Run<R> {
-
-		R on(Instance first, Instance second) throws IOException, InterruptedException;
-
 	}
 
 }

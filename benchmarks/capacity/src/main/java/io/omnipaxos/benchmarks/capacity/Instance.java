@@ -12,11 +12,15 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process of the {@link Shop}. It ends at its first {@link OutOfMemoryError}. */
+/** A process of an application. It ends at its first {@link OutOfMemoryError}. */
 final class Instance implements AutoCloseable {
+
+	/** The other compiler would take longer than a short life saves. */
+	static final String FIRST_COMPILER = "-XX:TieredStopAtLevel=1";
 
 	private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -28,15 +32,14 @@ final class Instance implements AutoCloseable {
 
 	private Process process;
 
-	Instance(Path directory, int port, List<String> options, List<String> settings) throws IOException {
+	Instance(Path directory, int port, List<String> program, List<String> settings) throws IOException {
 		this.output = Files.createDirectories(directory).resolve("output.txt");
 		this.port = port;
 		List<String> words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-cp",
-				System.getProperty("java.class.path")));
-		words.addAll(options);
-		words.addAll(List.of(Shop.class.getName(), "--spring.application.name=shop", "--server.address=127.0.0.1",
-				"--server.port=" + port, "--management.endpoint.health.show-details=always"));
+				"-XX:+ExitOnOutOfMemoryError"));
+		words.addAll(program);
+		words.addAll(List.of("--spring.application.name=shop", "--server.address=127.0.0.1", "--server.port=" + port,
+				"--management.endpoint.health.show-details=always"));
 		words.addAll(settings);
 		this.command = new ProcessBuilder(words).redirectErrorStream(true)
 			.redirectOutput(Redirect.appendTo(this.output.toFile()));
@@ -54,6 +57,10 @@ final class Instance implements AutoCloseable {
 		catch (ConnectException starting) {
 			return false;
 		}
+	}
+
+	Duration processorTime() {
+		return this.process.info().totalCpuDuration().orElseThrow();
 	}
 
 	boolean hasLogged(String text) throws IOException {

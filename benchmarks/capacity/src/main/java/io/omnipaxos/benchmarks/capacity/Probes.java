@@ -1,7 +1,10 @@
 package io.omnipaxos.benchmarks.capacity;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.DurableWork;
@@ -15,26 +18,38 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** What a {@link TableRun} asks of an instance. Times are in nanoseconds. */
 @RestController
-record Probes(DurableWork work, JdbcClient jdbc) {
+record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	private static final int SAMPLES = 100;
 
 	/** More would wait for a thread in a backlog, which another kind measures. */
 	private static final int MAX_RUNNING = 1000;
 
+	/** Less than the states take while workflows wait to leave a heap of 256 MB. */
+	private static final long SETTLED_BYTES = 60 << 20;
+
 	/** A refusal ends the benchmark. */
 	@PostMapping("/start")
 	void start(Kind kind, int from, int count) {
-		all(from, count, (number) -> this.work.start(kind.method() + "-" + number, kind.method(), Shop.text(number)));
+		all(from, count, (number) -> this.work.start(kind + "-" + number, method(kind), Shop.text(number)));
 		CapacityRun.await("the workflows have run", () -> running() < MAX_RUNNING);
+	}
+
+	/** Steps before the sleep would only make a million take longer. */
+	private static String method(Kind kind) {
+		return (kind == Kind.SLEEPING) ? "idle" : kind.method();
 	}
 
 	private static void all(int from, int count, IntFunction<CompletableFuture<?>> call) {
 		IntStream.range(from, from + count).mapToObj(call).toList().forEach(CompletableFuture::join);
 	}
 
-	@PostMapping("/running")
-	int running() {
+	@PostMapping("/settled")
+	int settled() {
+		return (running() < 10 && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
+	}
+
+	private int running() {
 		return this.work.count().join().getOrDefault(State.RUNNING, 0);
 	}
 
@@ -51,23 +66,32 @@ record Probes(DurableWork work, JdbcClient jdbc) {
 		}
 		return median((sample) -> {
 			String id = "approval-" + (from + sample);
-			return this.work.answer(id, "approval", true).thenCompose((has) -> this.work.result(id, String.class));
+			Instant sent = Instant.now();
+			this.work.answer(id, "approval", true).join();
+			return Duration.between(sent, this.work.result(id, Instant.class).join()).toNanos();
 		});
 	}
 
 	@PostMapping("/page")
 	long page() {
 		Inspection console = ((Inspection.Source) this.work).inspection();
-		return median((sample) -> CompletableFuture.allOf(this.work.count(), console.causes(10), console.ends(),
-				console.methods(), console.schedules(), console.latest(Selection.ALL, 0, 50)));
+		return median((sample) -> {
+			long begun = System.nanoTime();
+			CompletableFuture
+				.allOf(this.work.count(), console.causes(10), console.ends(), console.methods(), console.schedules(),
+						console.latest(Selection.ALL, 0, 50))
+				.join();
+			return System.nanoTime() - begun;
+		});
 	}
 
-	private static long median(IntFunction<CompletableFuture<?>> call) {
-		return IntStream.range(0, SAMPLES).mapToLong((sample) -> {
-			long begun = System.nanoTime();
-			call.apply(sample).join();
-			return System.nanoTime() - begun;
-		}).sorted().toArray()[SAMPLES / 2];
+	private static long median(IntToLongFunction time) {
+		return IntStream.range(0, SAMPLES).mapToLong(time).sorted().toArray()[SAMPLES / 2];
+	}
+
+	@PostMapping("/stored")
+	long stored() {
+		return this.jdbc.sql("SELECT pg_total_relation_size('omnipaxos_workflow')").query(Long.class).single();
 	}
 
 	@PostMapping("/known")
@@ -78,11 +102,11 @@ record Probes(DurableWork work, JdbcClient jdbc) {
 	/** Counts the finished rows of a kind, and its workflows in progress. */
 	@PostMapping("/count")
 	long count(Kind kind) {
-		return rows(kind.method(), State.DONE) + ((Inspection.Source) this.work).inspection()
+		return rows(method(kind), State.DONE) + ((Inspection.Source) this.work).inspection()
 			.methods()
 			.join()
 			.stream()
-			.filter((row) -> row.method().equals(kind.method()))
+			.filter((row) -> row.method().equals(method(kind)))
 			.mapToLong((row) -> row.queued() + row.running() + row.waiting())
 			.sum();
 	}

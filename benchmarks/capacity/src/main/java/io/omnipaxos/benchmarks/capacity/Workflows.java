@@ -32,9 +32,9 @@ class Workflows {
 	}
 
 	@Durable(name = "approval")
-	String approval(String value, Steps steps) {
+	Instant approval(String value, Steps steps) {
 		steps.await("approval", Boolean.class);
-		return steps.run("ship", String.class, (key) -> RECEIPT);
+		return steps.run("ship", Instant.class, (key) -> Instant.now());
 	}
 
 	@Durable(name = "children")
