@@ -136,7 +136,7 @@ class KvClient {
 		return operate("actuator/omnipaxos", what);
 	}
 
-	private Answer operate(String endpoint, Map<String, ?> what) throws IOException {
+	Answer operate(String endpoint, Map<String, ?> what) throws IOException {
 		return send(request("POST", endpoint, JSON.writeValueAsBytes(what)).header("Content-Type", "application/json")
 			.timeout(OPERATION_TIMEOUT)
 			.build());
