@@ -33,6 +33,11 @@ final class Inputs {
 
 	private volatile Predicate<Envelope> admitted = (envelope) -> true;
 
+	/** Reported configuration that the log has not reached yet, zero for none. */
+	private int replacedAhead;
+
+	private int votesEndedIn;
+
 	Inputs(OmniPaxos core, Inbox inbox, ReplicaView view, ReplicaCounters counters) {
 		this.core = core;
 		this.inbox = inbox;
@@ -96,11 +101,22 @@ final class Inputs {
 		return ticked;
 	}
 
+	/**
+	 * An empty log begins in the first configuration, and regains its vote in each later
+	 * one that names no storage for it. So a report holds until the log has caught up.
+	 */
 	private void endVotesIfReplaced() {
-		int replaced = this.replacedIn.getAndSet(0);
-		if (replaced > 0 && this.core.status().configuration().configurationId() <= replaced) {
-			this.core.becomeLearner();
+		if (this.replacedIn.get() == 0 && this.replacedAhead == 0) {
+			return;
 		}
+		int reported = this.replacedIn.getAndSet(0);
+		int last = Math.max(reported, this.replacedAhead);
+		int present = this.core.status().configuration().configurationId();
+		if (present <= last && (reported > 0 || present != this.votesEndedIn)) {
+			this.core.becomeLearner();
+			this.votesEndedIn = present;
+		}
+		this.replacedAhead = (present < last) ? last : 0;
 	}
 
 	private void takeMessages() {
@@ -112,6 +128,7 @@ final class Inputs {
 			for (Envelope envelope : envelopes) {
 				if (this.admitted.test(envelope)) {
 					this.abstention.pass(envelope, this.core);
+					endVotesIfReplaced();
 				}
 			}
 			count += envelopes.size();
