@@ -37,7 +37,7 @@ import static org.awaitility.Awaitility.await;
 class JobTests {
 
 	/** A hold that is not released lasts longer. */
-	private static final Duration SOON = Duration.ofSeconds(4);
+	static final Duration SOON = Duration.ofSeconds(4);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "titles.index", "titles.review" })
@@ -104,8 +104,12 @@ class JobTests {
 	}
 
 	@EnableTransactionManagement
+	static class Application extends Beans {
+
+	}
+
 	@Import({ Shop.class, Titles.class })
-	static class Application {
+	static class Beans {
 
 		@Bean
 		HikariDataSource pool() {

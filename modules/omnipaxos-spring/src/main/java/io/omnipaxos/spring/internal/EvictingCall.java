@@ -28,6 +28,8 @@ public final class EvictingCall implements AutoCloseable {
 
 	private final List<Runnable> waiting = new ArrayList<>();
 
+	private boolean ended;
+
 	private EvictingCall(Method method, @Nullable Object target) {
 		this.method = method;
 		this.target = target;
@@ -56,9 +58,15 @@ public final class EvictingCall implements AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** Runs a task when the call ends. */
+	/**
+	 * Runs a task once the call has ended. That is before the commit if the application
+	 * has put the advice for transactions first.
+	 */
 	public void atEnd(Runnable task) {
 		this.waiting.add(task);
+		if (this.ended) {
+			runTasks();
+		}
 	}
 
 	/** Runs the tasks of this thread now, because its calls can't end without them. */
@@ -76,6 +84,7 @@ public final class EvictingCall implements AutoCloseable {
 	@Override
 	public void close() {
 		CURRENT.set(this.outer);
+		this.ended = true;
 		runTasks();
 	}
 

@@ -2,7 +2,10 @@ package io.omnipaxos.spring.work;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +43,13 @@ final class StepTurns implements TransactionExecutionListener {
 
 	private final Duration patience;
 
-	private volatile long lastEnd = System.nanoTime();
+	/** By method, when a turn has last ended that it had, or was allowed to take. */
+	private final Map<String, Long> lastChances = new HashMap<>();
 
 	/**
 	 * Creates turns.
-	 * @param patience if no turn ends for this long, plain steps continue without one.
-	 * They may hold a lock that the others wait for.
+	 * @param patience plain steps continue without a turn if none that they may take ends
+	 * for this long. They may hold a lock that the others wait for.
 	 */
 	StepTurns(int count, Duration patience) {
 		this.queue = new FairQueue<>(() -> count, 0);
@@ -71,6 +75,7 @@ final class StepTurns implements TransactionExecutionListener {
 
 	private synchronized Semaphore request(Claimant claimant) {
 		Semaphore turn = new Semaphore(0);
+		this.lastChances.putIfAbsent(claimant.method(), System.nanoTime());
 		this.queue.add(claimant.method(), turn);
 		grantNext();
 		return turn;
@@ -82,13 +87,24 @@ final class StepTurns implements TransactionExecutionListener {
 	}
 
 	private synchronized void end(Claimant claimant) {
-		this.lastEnd = System.nanoTime();
 		this.queue.release(claimant.method());
+		Long now = System.nanoTime();
+		this.lastChances
+			.replaceAll((method, last) -> (method.equals(claimant.method()) || mayTake(method)) ? now : last);
 		grantNext();
 	}
 
+	private boolean mayTake(String method) {
+		return this.queue.free() > this.spare || this.queue.taken(method) == 0;
+	}
+
+	private synchronized boolean isStalled(Claimant claimant) {
+		long last = Objects.requireNonNull(this.lastChances.get(claimant.method()));
+		return System.nanoTime() - last >= this.patience.toNanos();
+	}
+
 	private void grantNext() {
-		Semaphore next = this.queue.poll((method) -> this.queue.free() > this.spare || this.queue.taken(method) == 0);
+		Semaphore next = this.queue.poll(this::mayTake);
 		if (next != null) {
 			next.release();
 		}
@@ -120,7 +136,7 @@ final class StepTurns implements TransactionExecutionListener {
 		claimant.beginWait();
 		try {
 			while (!turn.tryAcquire(this.patience.toNanos(), TimeUnit.NANOSECONDS)) {
-				if (System.nanoTime() - this.lastEnd >= this.patience.toNanos()) {
+				if (isStalled(claimant)) {
 					return !withdraw(claimant, turn);
 				}
 			}

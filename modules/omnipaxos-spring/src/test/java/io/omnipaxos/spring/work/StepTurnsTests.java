@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.work.internal.Claimant;
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-/** There is one turn, so a test that loses it runs into the timeout. */
+/** There are few turns, so a test that loses one runs into the timeout. */
 @Timeout(value = 120, threadMode = ThreadMode.SEPARATE_THREAD)
 class StepTurnsTests {
 
@@ -57,6 +58,26 @@ class StepTurnsTests {
 		turns.take();
 
 		assertThat(turns.callPlain(this::commit)).isEqualTo("committed");
+	}
+
+	@Test
+	void aPlainStepContinuesIfOnlyTheSpareTurnEnds() {
+		StepTurns turns = new StepTurns(4, Duration.ofMillis(300));
+		turns.observe(this.manager);
+		FutureTask<String> blocked = new FutureTask<>(() -> {
+			new Claimant("invoice", new AtomicInteger()).bind();
+			for (int i = 0; i < 3; i++) {
+				turns.take();
+			}
+			return turns.callPlain(this::commit);
+		});
+		new Thread(blocked).start();
+
+		await().pollInterval(Duration.ofMillis(10)).until(() -> {
+			turns.take().run();
+			return blocked.isDone();
+		});
+		assertThat(blocked).succeedsWithin(Duration.ZERO).isEqualTo("committed");
 	}
 
 	@Test
