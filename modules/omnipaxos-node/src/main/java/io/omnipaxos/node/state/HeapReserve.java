@@ -41,12 +41,31 @@ final class HeapReserve {
 
 	private final List<SoftReference<byte[]>> pieces = new ArrayList<>();
 
+	/** Whether what is read is expected to stay in the heap. */
+	private final boolean keeping;
+
 	private long loaded;
 
 	private long checked;
 
 	/** Is cleared by the first collection after a check. */
 	private WeakReference<Object> sentinel = new WeakReference<>(this);
+
+	HeapReserve() {
+		this(true);
+	}
+
+	private HeapReserve(boolean keeping) {
+		this.keeping = keeping;
+	}
+
+	/**
+	 * Returns one for objects that are usually dropped at once. A heap that was crowded
+	 * before does not end that, as long as it keeps the reserve.
+	 */
+	static HeapReserve forScan() {
+		return new HeapReserve(false);
+	}
 
 	/**
 	 * Counts bytes that are becoming objects.
@@ -59,7 +78,7 @@ final class HeapReserve {
 		}
 		this.checked = this.loaded;
 		boolean lost = this.pieces.stream().anyMatch((piece) -> piece.get() == null);
-		if (lost || (this.sentinel.get() == null && isUsed(FULL_WITH_RESERVE))) {
+		if (lost || (this.keeping && this.sentinel.get() == null && isUsed(FULL_WITH_RESERVE))) {
 			this.pieces.clear();
 			if (isUsedWithoutGarbage(lost ? FULL_AFTER_LOSS : FULL)) {
 				throw new ExhaustedException(this.loaded);

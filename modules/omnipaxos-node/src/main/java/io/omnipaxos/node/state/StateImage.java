@@ -141,7 +141,8 @@ final class StateImage<S> {
 	 */
 	long digestOfStored(SnapshotData image) {
 		StateMachine<S> rest = begin();
-		try (InputStream memory = Pieces.open(image); InputStream state = new HeapReserve().guard(Pieces.open(image))) {
+		try (InputStream memory = Pieces.open(image);
+				InputStream state = HeapReserve.forScan().guard(Pieces.open(image))) {
 			memory.skipNBytes(HEAD);
 			readMemory(memory, new StateMemoryReader(this.types, rest, true), Set.of());
 			state.skipNBytes(image.size() - lengthOfState(image));
