@@ -10,14 +10,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the jobs that a node runs of each method without {@code atOnce}. Not
+ * Limits the jobs that a node runs of the methods without {@code atOnce}. Not
  * thread-safe.
  */
 final class JobLimit {
 
 	/**
 	 * So many are in their code. The heap and the pool of an application are made for the
-	 * threads that Spring Boot gives to {@code @Async}.
+	 * threads that Spring Boot gives to {@code @Async}. A method that has none always
+	 * gets one more, because the others may take long, or wait for it.
 	 */
 	private static final int CALLS = 8;
 
@@ -25,7 +26,7 @@ final class JobLimit {
 	 * So many have a thread while other methods are in use, whose commands would
 	 * otherwise wait behind the ends of hundreds of short jobs.
 	 */
-	private static final int RUNS_AMONG_OTHERS = 32;
+	private static final int RUNS_AMONG_OTHERS = 16;
 
 	private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -38,8 +39,12 @@ final class JobLimit {
 
 	boolean allows(String method, int threads) {
 		Set<Ticket> calls = this.calling.get(method);
-		return calls == null
-				|| (calls.size() < CALLS && (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
+		return calls == null || ((calls.isEmpty() || total() < CALLS)
+				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
+	}
+
+	private int total() {
+		return this.calling.values().stream().mapToInt(Set::size).sum();
 	}
 
 	/** Notes a run of any method. */

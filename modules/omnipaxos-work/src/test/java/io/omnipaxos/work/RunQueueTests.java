@@ -52,9 +52,24 @@ class RunQueueTests {
 
 		limit.begin(new Ticket("order", 2, "checkout", 0), false);
 
-		assertThat(limit.allows("newsletter", 31)).isTrue();
-		assertThat(limit.allows("newsletter", 32)).isFalse();
+		assertThat(limit.allows("newsletter", 15)).isTrue();
+		assertThat(limit.allows("newsletter", 16)).isFalse();
 		assertThat(limit.allows("checkout", 100)).isTrue();
+	}
+
+	@Test
+	void methodsShareEightJobsButEachGetsOne() {
+		JobLimit limit = new JobLimit();
+		for (int i = 0; i < 8; i++) {
+			limit.begin(new Ticket("export " + i, i, "export", 0), true);
+		}
+		assertThat(limit.allows("mail", 0)).isTrue();
+
+		limit.begin(new Ticket("receipt", 8, "mail", 0), true);
+		assertThat(limit.allows("mail", 1)).isFalse();
+
+		limit.end("export", (run) -> run.turn() < 2);
+		assertThat(limit.allows("mail", 1)).isTrue();
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
