@@ -48,7 +48,7 @@ final class Archive {
 	/** By the names of the methods. */
 	final Map<String, Resting> resting = new TreeMap<>();
 
-	/** By the names of the methods. */
+	/** By their {@linkplain Backlog#name names}. */
 	final Map<String, Backlog> backlogs = new TreeMap<>();
 
 	private final EndCounts done = new EndCounts();
@@ -64,9 +64,10 @@ final class Archive {
 			return work.isFinished();
 		}
 		Gate gate = table.gates().get(work.method);
-		return !work.cancelling && work.limitKey == null && work.parent == null && work.children().isEmpty()
+		return !work.cancelling && work.parent == null && work.children().isEmpty()
 				&& (gate == null || !gate.queue.contains(id)) && !table.awaitingRoom.contains(id)
-				&& (work.position != null || (work.waiting().findAny().isPresent() && !work.waitsAfterFailure()));
+				&& (work.position != null || (work.limitKey == null && work.waiting().findAny().isPresent()
+						&& !work.waitsAfterFailure()));
 	}
 
 	long evictions() {
@@ -97,24 +98,38 @@ final class Archive {
 		return (state == State.DONE) ? this.done : this.cancelled;
 	}
 
-	/** A new work takes an id, and waits behind the backlog of its method. */
-	void added(String id, Work work, Applied at) {
+	/** A new work takes an id, and waits behind the backlog of its method or key. */
+	void added(WorkTable table, String id, Work work, Applied at) {
 		this.free.remove(id);
 		Backlog backlog = this.backlogs.get(work.method);
 		// A parent can't end before its child, so a child must not wait for other
 		// parents.
 		if (backlog != null && work.parent == null) {
-			backlog.append(id, work, at);
+			backlog.append(id, work, at.index());
+		}
+		else if (work.parent == null) {
+			queueBehindKey(table, id, at.index());
+		}
+	}
+
+	/** Puts a work into the backlog of its key, if that has one or needs one. */
+	void queueBehindKey(WorkTable table, String id, long position) {
+		Work work = table.work(id);
+		String key = table.keyLimits.digestOf(work);
+		String name = Backlog.name(work.method, key);
+		if (key != null && (this.backlogs.containsKey(name) || table.keyLimits.hasLongQueue(work.method, key))) {
+			work.limitKey = key;
+			this.backlogs.computeIfAbsent(name, (first) -> Backlog.after(position - 1)).append(id, work, position);
 		}
 	}
 
 	/** Takes a work that is cancelled out of its backlog. */
 	void leaveBacklog(Work work) {
-		Backlog backlog = this.backlogs.get(work.method);
+		Backlog backlog = backlogOf(work);
 		if (backlog != null) {
 			backlog.present.remove(work.position);
 		}
-		work.position = null;
+		Backlog.leave(work);
 	}
 
 	/** Evicts the works that still have the revisions of their rows. */
@@ -170,7 +185,7 @@ final class Archive {
 	}
 
 	private @Nullable Backlog backlogOf(Work work) {
-		return (work.position != null) ? this.backlogs.get(work.method) : null;
+		return (work.position != null) ? this.backlogs.get(Backlog.nameOf(work)) : null;
 	}
 
 	/**
@@ -213,7 +228,7 @@ final class Archive {
 		}
 		else if (work.position != null) {
 			// Its backlog has closed while its row was missing.
-			work.position = null;
+			Backlog.leave(work);
 			table.run(id, work, at);
 		}
 		else {

@@ -72,10 +72,7 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			if (table.archive != null) {
-				Backlog backlog = new Backlog();
-				// Works of an earlier backlog may still have their old rows.
-				backlog.passed = at.index();
-				table.archive.backlogs.putIfAbsent(this.method, backlog);
+				table.archive.backlogs.putIfAbsent(this.method, Backlog.after(at.index()));
 			}
 			return null;
 		}
@@ -87,6 +84,7 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 	 * after an eviction that the sender has not seen, because it could skip a work then.
 	 * Answers how many works have turned out to have no row.
 	 *
+	 * @param method the {@linkplain Backlog#name name} of the backlog
 	 * @param seen the count of evictions before the query for the rows
 	 * @param until the position up to which the sender has loaded all rows
 	 */
@@ -101,7 +99,12 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 			if (archive == null || backlog == null || archive.evictions() != this.seen) {
 				return 0;
 			}
-			backlog.take(table, this.until, this.most).forEach((id) -> table.run(id, table.work(id), at));
+			backlog.take(table, this.until, this.most).forEach((position, id) -> {
+				if (Backlog.keyOf(this.method) == null) {
+					archive.queueBehindKey(table, id, position);
+				}
+				table.run(id, table.work(id), at);
+			});
 			int lost = (this.until == ALL) ? backlog.stored : 0;
 			backlog.stored -= lost;
 			if (backlog.isEmpty()) {
@@ -136,7 +139,9 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 				table.archive = null;
 				table.reassign(archive.backlogs.values()
 					.stream()
-					.flatMap((backlog) -> backlog.take(table, Admit.ALL, Integer.MAX_VALUE).stream())
+					.flatMap((backlog) -> backlog.take(table, Admit.ALL, Integer.MAX_VALUE).entrySet().stream())
+					.sorted(Map.Entry.comparingByKey())
+					.map(Map.Entry::getValue)
 					.toList(), at);
 				table.finished.limitAgain(at);
 			}

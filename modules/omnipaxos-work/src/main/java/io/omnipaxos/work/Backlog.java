@@ -1,20 +1,22 @@
 package io.omnipaxos.work;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.omnipaxos.node.state.Applied;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The works of a method that have not been offered to its limits and workers yet, so that
  * they can wait in the database. Their positions are the indexes of their starts, and
- * they leave in that order.
+ * they leave in that order. A key with a long queue has its own backlog, which comes
+ * after that of the method, so that other keys can pass it.
  */
 final class Backlog {
+
+	/** Stands between the method and the digest of the key in the name of a backlog. */
+	private static final char SEPARATOR = '\0';
 
 	/** The ids of those that are in the heap, by their positions. */
 	final NavigableMap<Long, String> present = new TreeMap<>();
@@ -28,32 +30,64 @@ final class Backlog {
 	/** None was started before this time, in milliseconds. */
 	long since;
 
+	/** Creates one that ignores the old rows of earlier backlogs, up to a position. */
+	static Backlog after(long position) {
+		Backlog backlog = new Backlog();
+		backlog.passed = position;
+		return backlog;
+	}
+
+	static String name(String method, @Nullable String key) {
+		return (key != null) ? method + SEPARATOR + key : method;
+	}
+
+	/** Returns the name of the backlog in which a work has its position. */
+	static String nameOf(Work work) {
+		return name(work.method, work.limitKey);
+	}
+
+	static String methodOf(String name) {
+		int end = name.indexOf(SEPARATOR);
+		return (end >= 0) ? name.substring(0, end) : name;
+	}
+
+	static @Nullable String keyOf(String name) {
+		int end = name.indexOf(SEPARATOR);
+		return (end >= 0) ? name.substring(end + 1) : null;
+	}
+
+	/** The key is read again at its limit, which may have changed meanwhile. */
+	static void leave(Work work) {
+		work.position = null;
+		work.limitKey = null;
+	}
+
 	boolean isEmpty() {
 		return this.stored == 0 && this.present.isEmpty();
 	}
 
-	void append(String id, Work work, Applied at) {
+	void append(String id, Work work, long position) {
 		if (isEmpty()) {
-			this.since = at.time().toEpochMilli();
+			this.since = Objects.requireNonNullElse(work.started, work.since);
 		}
-		work.position = at.index();
-		this.present.put(at.index(), id);
+		work.position = position;
+		this.present.put(position, id);
 	}
 
 	/**
-	 * Removes the first works, and returns their ids.
+	 * Removes the first works, and returns their ids by their positions.
 	 * @param until a position up to which all are in the heap
 	 */
-	List<String> take(WorkTable table, long until, int most) {
-		List<String> ids = new ArrayList<>();
+	Map<Long, String> take(WorkTable table, long until, int most) {
+		Map<Long, String> ids = new TreeMap<>();
 		NavigableMap<Long, String> next = this.present.headMap(until, true);
 		while (!next.isEmpty() && ids.size() < most) {
 			Map.Entry<Long, String> first = Objects.requireNonNull(next.pollFirstEntry());
 			Work work = table.work(first.getValue());
-			work.position = null;
+			leave(work);
 			this.passed = first.getKey();
 			this.since = work.since;
-			ids.add(first.getValue());
+			ids.put(first.getKey(), first.getValue());
 		}
 		if (next.isEmpty() && until != ArchiveCommand.Admit.ALL) {
 			// The rows up to there may all be old ones, of works that were cancelled.

@@ -25,6 +25,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class KeyLimits {
 
+	/**
+	 * So many works for each place of a key keep it busy until the {@link Refiller}
+	 * brings more. Commands read this, so it must not change.
+	 */
+	static final int LONG_QUEUE = 200;
+
 	private final Map<String, Keys> methods = new TreeMap<>();
 
 	/**
@@ -129,6 +135,18 @@ final class KeyLimits {
 		return (gate != null && gate.queue.contains(id)) ? new TreeSet<>(gate.running) : Set.of();
 	}
 
+	/** Returns the digest of a work's key, unless its method has no limit for keys. */
+	@Nullable String digestOf(Work work) {
+		Keys keys = this.methods.get(work.method);
+		return (keys != null) ? keys.digestOf(work) : null;
+	}
+
+	boolean hasLongQueue(String method, String digest) {
+		Keys keys = this.methods.get(method);
+		Gate gate = (keys != null) ? keys.gates().get(digest) : null;
+		return gate != null && gate.queue.size() / gate.atOnce >= LONG_QUEUE;
+	}
+
 	/** Returns the key of a work as JSON, unless it has none or has ended. */
 	@Nullable String keyOf(Work work) {
 		Keys keys = this.methods.get(work.method);
@@ -141,10 +159,14 @@ final class KeyLimits {
 	 */
 	private record Keys(String path, int most, Map<String, Gate> gates) {
 
+		String digestOf(Work work) {
+			byte[] key = find(work.argument, this.path).toString().getBytes(StandardCharsets.UTF_8);
+			return UUID.nameUUIDFromBytes(key).toString();
+		}
+
 		Gate gate(Work work) {
 			if (work.limitKey == null) {
-				byte[] key = find(work.argument, this.path).toString().getBytes(StandardCharsets.UTF_8);
-				work.limitKey = UUID.nameUUIDFromBytes(key).toString();
+				work.limitKey = digestOf(work);
 			}
 			Gate gate = this.gates.computeIfAbsent(work.limitKey, (first) -> new Gate());
 			gate.atOnce = this.most;

@@ -81,8 +81,9 @@ record Queues(Reports reports) {
 			archive.resting
 				.forEach((method, resting) -> tallies.computeIfAbsent(method, (removed) -> new Tally()).others
 					.merge(State.WAITING, resting.works(), Integer::sum));
-			archive.backlogs.forEach((method, backlog) -> tallies.computeIfAbsent(method, (removed) -> new Tally())
-				.queue(backlog.stored, (backlog.stored > 0) ? backlog.since : Long.MAX_VALUE));
+			archive.backlogs
+				.forEach((name, backlog) -> tallies.computeIfAbsent(Backlog.methodOf(name), (removed) -> new Tally())
+					.queue(backlog.stored, (backlog.stored > 0) ? backlog.since : Long.MAX_VALUE));
 		}
 		return new TreeMap<>(tallies).entrySet().stream().map((one) -> row(one.getKey(), one.getValue())).toList();
 	}

@@ -24,6 +24,9 @@ final class Refiller {
 
 	private static final Logger logger = LoggerFactory.getLogger(Refiller.class);
 
+	/** Many keys may need more works at the same time, so each gets few. */
+	private static final int FOR_A_KEY = KeyLimits.LONG_QUEUE / 2;
+
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
@@ -49,9 +52,10 @@ final class Refiller {
 		for (String method : plan.resting()) {
 			busy |= loadDue(method, plan.load(method).roomForTimers(shares, level), shares, now);
 		}
-		for (String method : plan.backlogs()) {
+		for (String backlog : plan.backlogs()) {
+			String method = Backlog.methodOf(backlog);
 			int most = plan.load(method).roomForStarts(shares, level);
-			busy |= most > 0 && admit(method, most, shares);
+			busy |= most > 0 && admit(backlog, most, shares);
 			if (plan.load(method).isHeldBack(shares, level) && this.warning.isDue()) {
 				logger
 					.warn("The backlog of {} waits in the database, because its workflows that wait or have failed fill"
@@ -89,23 +93,23 @@ final class Refiller {
 		return more;
 	}
 
-	private boolean admit(String method, int most, Shares shares) {
-		Optional<Position> read = this.table.read((works) -> Position.of(works, method)).join();
+	private boolean admit(String backlog, int most, Shares shares) {
+		Optional<Position> read = this.table.read((works) -> Position.of(works, backlog)).join();
 		if (read.isEmpty()) {
 			return false;
 		}
 		Position position = read.get();
-		int asked = Math.min(most, WorkflowTable.IDS_AT_ONCE);
+		int asked = Math.min(most, (Backlog.keyOf(backlog) != null) ? FOR_A_KEY : WorkflowTable.IDS_AT_ONCE);
 		List<Head> found = (position.stored() == 0) ? List.of()
-				: line(StoredWork.backlogLine(method), position.passed() + 1, "", Long.MAX_VALUE, asked);
+				: line(StoredWork.backlogLine(backlog), position.passed() + 1, "", Long.MAX_VALUE, asked);
 		List<Head> taken = first(found, shares);
 		boolean more = taken.size() < found.size() || found.size() == asked;
 		if (load(position.seen(), taken)) {
 			long until = more ? taken.get(taken.size() - 1).place() : Admit.ALL;
-			int lost = this.table.submit(new Admit(method, position.seen(), until, asked)).join();
+			int lost = this.table.submit(new Admit(backlog, position.seen(), until, asked)).join();
 			if (lost > 0) {
-				logger.error("{} queued workflows of {} are lost, because their rows in {} were deleted", lost, method,
-						WorkflowTable.NAME);
+				logger.error("{} queued workflows of {} are lost, because their rows in {} were deleted", lost,
+						Backlog.methodOf(backlog), WorkflowTable.NAME);
 			}
 		}
 		return most > asked || !more;
@@ -151,9 +155,9 @@ final class Refiller {
 	/** How far a backlog had come at a count of evictions. */
 	private record Position(long seen, long passed, int stored) {
 
-		static Optional<Position> of(WorkTable works, String method) {
+		static Optional<Position> of(WorkTable works, String name) {
 			return Optional.ofNullable(works.archive)
-				.flatMap((archive) -> Optional.ofNullable(archive.backlogs.get(method))
+				.flatMap((archive) -> Optional.ofNullable(archive.backlogs.get(name))
 					.map((backlog) -> new Position(archive.evictions(), backlog.passed, backlog.stored)));
 		}
 
@@ -164,6 +168,7 @@ final class Refiller {
 	 *
 	 * @param large whether the works in progress exceed their share of the heap
 	 * @param resting the methods that have works in the database that wait
+	 * @param backlogs those of all methods, and of the keys that need more works
 	 */
 	private record Plan(boolean large, List<String> resting, List<String> backlogs, Map<String, MethodLoad> loads) {
 
@@ -173,8 +178,14 @@ final class Refiller {
 			if (archive == null || (!large && archive.resting.isEmpty() && archive.backlogs.isEmpty())) {
 				return new Plan(false, List.of(), List.of(), Map.of());
 			}
-			return new Plan(large, List.copyOf(archive.resting.keySet()), List.copyOf(archive.backlogs.keySet()),
+			return new Plan(large, List.copyOf(archive.resting.keySet()),
+					archive.backlogs.keySet().stream().filter((name) -> isWanted(works, name)).toList(),
 					MethodLoad.of(works, now, shares));
+		}
+
+		private static boolean isWanted(WorkTable works, String backlog) {
+			String key = Backlog.keyOf(backlog);
+			return key == null || !works.keyLimits.hasLongQueue(Backlog.methodOf(backlog), key);
 		}
 
 		MethodLoad load(String method) {

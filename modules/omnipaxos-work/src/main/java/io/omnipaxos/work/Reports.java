@@ -219,7 +219,8 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		}
 		if (work.position != null) {
 			return this.table.isPaused(work.method) ? "waits until its method is resumed"
-					: "waits for its turn, because its method has a backlog";
+					: "waits for its turn, because its %s has a backlog"
+						.formatted((work.limitKey != null) ? "key" : "method");
 		}
 		Set<String> holders = this.table.keyLimits.holders(id, work);
 		if (!holders.isEmpty()) {

@@ -106,8 +106,8 @@ final class StoredWork {
 		return "resting " + Texts.digest(method);
 	}
 
-	static String backlogLine(String method) {
-		return "backlog " + Texts.digest(method);
+	static String backlogLine(String backlog) {
+		return "backlog " + Texts.digest(backlog);
 	}
 
 	WorkflowRow row() {
@@ -121,7 +121,7 @@ final class StoredWork {
 			.mapToInt((text) -> (text != null) ? text.length() : 0)
 			.sum();
 		String line = copy.hasEnded() ? WorkflowRow.ENDED
-				: (copy.position != null) ? backlogLine(copy.method) : restingLine(copy.method);
+				: (copy.position != null) ? backlogLine(Backlog.nameOf(copy)) : restingLine(copy.method);
 		long place = copy.hasEnded() ? copy.since : (copy.position != null) ? copy.position : copy.due();
 		return new WorkflowRow(
 				new Head(this.id, copy.method, copy.state.name(), Objects.requireNonNullElse(copy.started, copy.since),

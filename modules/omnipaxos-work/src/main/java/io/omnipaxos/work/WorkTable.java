@@ -213,7 +213,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		this.works.put(id, work);
 		grow(work, id.length() + work.argument.length());
 		if (this.archive != null) {
-			this.archive.added(id, work, at);
+			this.archive.added(this, id, work, at);
 		}
 		run(id, work, at);
 		this.footprint.recount(work);

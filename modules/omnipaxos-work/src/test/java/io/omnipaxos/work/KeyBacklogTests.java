@@ -1,0 +1,106 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+
+import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Inspection;
+import io.omnipaxos.work.internal.MethodRow;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.work.WorkCluster.answer;
+import static io.omnipaxos.work.WorkCluster.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** The long queue of one key, on a shared database. */
+@Tag("full")
+class KeyBacklogTests {
+
+	private static final Shares SMALL = new Shares(50_000, 2000, Duration.ZERO, Duration.ofSeconds(30));
+
+	private static final int IN_TABLE = 120;
+
+	private final Ledger ledger = new Ledger();
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void itWaitsInTheTableInItsOrderWhileOtherKeysPass(boolean behindBacklogOfMethod) {
+		List<String> ids = IntStream.range(0, KeyLimits.LONG_QUEUE + IN_TABLE).mapToObj("ann-%d"::formatted).toList();
+		try (WorkCluster cluster = new WorkCluster(database(), SMALL, this.ledger)) {
+			DurableWork work = cluster.work(0);
+			if (behindBacklogOfMethod) {
+				answer(work.pause("book"));
+			}
+			// This workflow alone exceeds the share of the heap.
+			answer(work.start("first", Ledger::book, new Booking("Ann", "x".repeat(200_000))));
+			patiently().until(() -> cluster
+				.look((table) -> table.archive != null && table.archive.backlogs.isEmpty() != behindBacklogOfMethod));
+			ids.stream()
+				.map((id) -> work.start(id, Ledger::book, new Booking("Ann", "")))
+				.toList()
+				.forEach(WorkCluster::answer);
+			patiently().until(() -> stored(cluster) == (behindBacklogOfMethod ? ids.size() : IN_TABLE));
+			answer(work.start("bob", Ledger::book, new Booking("Bob", "")));
+			answer(work.resume("book"));
+
+			cluster.await("bob", State.DONE);
+			patiently().until(() -> stored(cluster) == IN_TABLE);
+			assertThat(cluster.status("ann-250").reason()).endsWith("because its key has a backlog");
+			assertThat(answer(((Inspection.Source) work).inspection().methods()))
+				.extracting(MethodRow::method, MethodRow::queued)
+				.containsExactly(tuple("book", ids.size()));
+
+			answer(work.cancel("ann-250"));
+			cluster.await("ann-250", State.CANCELLED);
+			this.ledger.booked.clear();
+			answer(work.answer("first", "approval", "yes"));
+			answer(work.result(ids.get(ids.size() - 1), Void.class));
+
+			assertThat(this.ledger.booked)
+				.containsExactlyElementsOf(ids.stream().filter((id) -> !id.equals("ann-250")).toList());
+			patiently().until(() -> cluster.look((table) -> table.archive != null && table.archive.backlogs.isEmpty()));
+		}
+	}
+
+	private static int stored(WorkCluster cluster) {
+		return cluster.look((table) -> (table.archive != null) ? table.archive.waiting() : 0);
+	}
+
+	private static JdbcDataSource database() {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+		try (JdbcSharedStorage storage = new JdbcSharedStorage(database, "shop")) {
+			storage.createTables();
+		}
+		return database;
+	}
+
+	record Booking(String customer, String note) {
+	}
+
+	static class Ledger {
+
+		final Queue<String> booked = new ConcurrentLinkedQueue<>();
+
+		@Durable(name = "book", perKey = 1, key = "customer")
+		void book(Booking booking, Steps steps) {
+			if (steps.id().equals("first")) {
+				steps.await("approval", String.class);
+			}
+			else {
+				steps.run("book", (key) -> this.booked.add(steps.id()));
+			}
+		}
+
+	}
+
+}
