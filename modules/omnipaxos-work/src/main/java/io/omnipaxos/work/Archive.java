@@ -112,6 +112,17 @@ final class Archive {
 		}
 	}
 
+	/**
+	 * A work that restarts waits behind the backlog of its key. Endless works would
+	 * otherwise keep the key's queue long, so that its backlog never moves.
+	 */
+	void restarted(WorkTable table, String id, Work work, Applied at) {
+		String key = table.keyLimits.digestOf(work);
+		if (key != null && this.backlogs.containsKey(Backlog.name(work.method, key))) {
+			added(table, id, work, at);
+		}
+	}
+
 	/** Puts a work into the backlog of its key, if that has one or needs one. */
 	void queueBehindKey(WorkTable table, String id, long position) {
 		Work work = table.work(id);

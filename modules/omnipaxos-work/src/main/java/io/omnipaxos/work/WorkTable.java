@@ -439,6 +439,9 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		this.footprint.recount(work);
 		leaveGate(id, work);
 		this.keyLimits.leave(this, id, work, at);
+		if (this.archive != null) {
+			this.archive.restarted(this, id, work, at);
+		}
 		schedule(id, work, at);
 		run(id, work, at);
 	}

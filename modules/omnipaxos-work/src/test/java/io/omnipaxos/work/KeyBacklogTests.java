@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.work.WorkStatus.State;
@@ -13,6 +14,7 @@ import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.MethodRow;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +73,27 @@ class KeyBacklogTests {
 		}
 	}
 
+	@Test
+	void workflowsThatRestartQueueBehindIt() {
+		List<String> ids = IntStream.range(0, KeyLimits.LONG_QUEUE + IN_TABLE).mapToObj("ann-%d"::formatted).toList();
+		try (WorkCluster cluster = new WorkCluster(database(), SMALL, this.ledger)) {
+			DurableWork work = cluster.work(0);
+			answer(work.start("first", Ledger::book, new Booking("Ann", "x".repeat(200_000))));
+			patiently().until(() -> cluster.look((table) -> table.archive != null && table.archive.backlogs.isEmpty()));
+			ids.stream()
+				.map((id) -> work.start(id, Ledger::book, new Booking("Ann", "twice")))
+				.toList()
+				.forEach(WorkCluster::answer);
+			patiently().until(() -> stored(cluster) == IN_TABLE);
+
+			answer(work.answer("first", "approval", "yes"));
+			patiently().until(() -> this.ledger.booked.size() == 2 * ids.size());
+
+			assertThat(this.ledger.booked)
+				.containsExactlyElementsOf(Stream.concat(ids.stream(), ids.stream()).toList());
+		}
+	}
+
 	private static int stored(WorkCluster cluster) {
 		return cluster.look((table) -> (table.archive != null) ? table.archive.waiting() : 0);
 	}
@@ -98,6 +121,9 @@ class KeyBacklogTests {
 			}
 			else {
 				steps.run("book", (key) -> this.booked.add(steps.id()));
+			}
+			if (booking.note().equals("twice")) {
+				steps.restart(new Booking(booking.customer(), ""));
 			}
 		}
 
