@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Documents, messages, Javadoc and comments use the words of the field: "continue",
  * "fix", "blocked". They also name their subject: the follower, the caller, the operator.
  */
+@Tag("full")
 class PlainEnglishTests {
 
 	private static final Pattern UNCLEAR = Pattern

@@ -6,11 +6,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Limits for the size of files and methods, and things that must not be left behind. */
+@Tag("full")
 class TidyTests {
 
 	/** A file has one purpose; a longer one probably has two. */
