@@ -85,10 +85,11 @@ final class SampleCluster implements AutoCloseable {
 		return leader;
 	}
 
+	/** Each log of the sample has its own leader, and the load goes to this one. */
 	private Stream<Integer> leaders() throws IOException, InterruptedException {
 		List<Integer> leaders = new ArrayList<>();
 		for (SampleNode node : this.nodes) {
-			Matcher leader = LEADER.matcher(get(node, "/actuator/omnipaxos").body());
+			Matcher leader = LEADER.matcher(get(node, "/actuator/omnipaxos/keyValue").body());
 			leaders.add(leader.find() ? Integer.parseInt(leader.group(1)) : 0);
 		}
 		return leaders.stream();
