@@ -39,6 +39,8 @@ final class Customers implements AutoCloseable {
 	/** The slowest order. */
 	private final AtomicReference<Slowest> slowest = new AtomicReference<>(new Slowest(0, List.of()));
 
+	private final Launches launches = Launches.ofThisTest();
+
 	private final ExecutorService clients = Executors.newCachedThreadPool();
 
 	private volatile boolean closed;
@@ -71,7 +73,7 @@ final class Customers implements AutoCloseable {
 			}
 			Slowest last = new Slowest(millisSince(start), refusals);
 			this.slowest.accumulateAndGet(last, (one, other) -> (one.millis() < other.millis()) ? other : one);
-			Pause.of(this.rest);
+			this.launches.rest(this.rest);
 		}
 	}
 

@@ -38,7 +38,6 @@ class KvWorkload implements AutoCloseable {
 
 	private static final int KEYS = 3;
 
-	/** Leaves processor time for nodes that start. */
 	private static final Duration BREATH = Duration.ofMillis(25);
 
 	/**
@@ -68,6 +67,8 @@ class KvWorkload implements AutoCloseable {
 	private final String prefix;
 
 	private final Duration pause;
+
+	private final Launches launches = Launches.ofThisTest();
 
 	private final ExecutorService clients = Executors.newCachedThreadPool();
 
@@ -154,7 +155,7 @@ class KvWorkload implements AutoCloseable {
 			else {
 				read(client, key);
 			}
-			LockSupport.parkNanos(this.pause.toNanos());
+			this.launches.rest(this.pause);
 		}
 	}
 

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 /**
  * Cuts links between nodes in separate network namespaces. This drops packets, so
  * connections time out, can't be opened, and recover like in real networks. Run by
- * {@code .ci/run long processes}, as root.
+ * {@code .ci/run long packets}, as root.
  * <p>
  * System property: {@code omnipaxos.faults.namespaces.minutes}, minimum duration of all
  * faults; each happens at least once.

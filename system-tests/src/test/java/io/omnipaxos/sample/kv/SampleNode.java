@@ -85,6 +85,7 @@ class SampleNode implements AutoCloseable {
 			this.process = new ProcessBuilder(command).redirectErrorStream(true)
 				.redirectOutput(ProcessBuilder.Redirect.appendTo(output))
 				.start();
+			Launches.ofThisTest().watch(this.process, this.site);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
