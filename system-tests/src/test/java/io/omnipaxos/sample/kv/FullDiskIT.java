@@ -58,9 +58,9 @@ class FullDiskIT {
 			KvClient.Answer health = node.client().get("actuator/health");
 			assertThat(health.status()).isEqualTo(503);
 			assertThat(health.body().toString()).contains("storage-failed");
+			assertThat(node.output()).contains("this node's replica has failed and stopped");
 		});
 		assertThat(node.client().put("key", 1).text("reason")).isEqualTo("stopped");
-		assertThat(node.output()).contains("this node's replica has failed and stopped");
 	}
 
 }
