@@ -10,15 +10,16 @@ import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StoredState;
+import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.storage.NaiveLog;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static io.omnipaxos.test.storage.StorageSamples.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /**
  * A writing process is killed repeatedly with {@code kill -9}. Everything that it has
@@ -39,12 +40,12 @@ class CrashTests {
 
 	@ParameterizedTest
 	@EnumSource
-	@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void whatWasReportedIsThereWholeAfterAKill(Storages kind) throws Exception {
 		String place = kind.place(this.directory);
 		Random random = new Random(SEED);
 		for (int kill = 0; kill < KILLS; kill++) {
-			long reported = writeUntilKilled(kind, place, 1 + random.nextInt(MOST_REPORTS));
+			int reports = 1 + random.nextInt(MOST_REPORTS);
+			long reported = assertTimeoutPreemptively(Patience.LIMIT, () -> writeUntilKilled(kind, place, reports));
 
 			try (StorageFactory factory = kind.open(place); Storage storage = factory.open(WriterProcess.LOG)) {
 				StoredState stored = storage.load();
