@@ -72,11 +72,16 @@ final class Gate {
 			this.running.add(id);
 			admitted.add(id);
 		}
-		if (this.perSecond > 0 && !admitted.isEmpty()) {
-			this.recent += admitted.size();
-			at.later(Duration.ofSeconds(1), new TimerCommand.Refill(method, admitted.size()));
-		}
+		count(method, admitted.size(), at);
 		return admitted;
+	}
+
+	/** Lets so many admissions count against the rate for a second. */
+	void count(String method, int admissions, Applied at) {
+		if (this.perSecond > 0 && admissions > 0) {
+			this.recent += admissions;
+			at.later(Duration.ofSeconds(1), new TimerCommand.Refill(method, admissions));
+		}
 	}
 
 }

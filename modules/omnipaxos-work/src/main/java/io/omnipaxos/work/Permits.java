@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.RunCommand.Begin;
@@ -24,6 +26,9 @@ final class Permits {
 
 	/** For so long after its call, a step keeps its permit. */
 	static final Duration KEPT = Duration.ofSeconds(1);
+
+	/** So many runs may wait in addition to those that a rate lets begin in a second. */
+	static final int SURPLUS = 20;
 
 	private static final String NAME = Names.internal("permit ");
 
@@ -74,6 +79,20 @@ final class Permits {
 		});
 		grant(table);
 		return !this.lines.isEmpty();
+	}
+
+	/**
+	 * Returns the methods whose gates are too far ahead. A gate admits works as fast as
+	 * permits return at best, so every delay would lengthen their line for good.
+	 * @param unstarted how many runs of a method have no thread yet
+	 */
+	synchronized List<String> congested(WorkTable table, ToIntFunction<String> unstarted) {
+		return this.lines.entrySet().stream().filter((line) -> {
+			Gate gate = table.gates().get(line.getKey());
+			int waiting = line.getValue().waiting.size();
+			return gate != null && !gate.queue.isEmpty() && waiting > 0
+					&& waiting + unstarted.applyAsInt(line.getKey()) - SURPLUS > gate.perSecond;
+		}).map(Map.Entry::getKey).toList();
 	}
 
 	private void remove(Holder run) {

@@ -193,6 +193,11 @@ final class RunQueue {
 		}
 	}
 
+	/** Returns how many runs of a method wait for a thread. */
+	synchronized int waiting(String method) {
+		return this.queued.waiting(method);
+	}
+
 	/** Returns the first runs of each method that wait for a thread. */
 	synchronized List<Ticket> queued(int most) {
 		return this.queued.first(most).toList();

@@ -71,6 +71,7 @@ final class Upkeep {
 		tasks.add(share());
 		tasks.add(reportBacklog());
 		tasks.add(this.table.readLocal((works) -> works.history().activity.permits.reclaim(works, System.nanoTime())));
+		tasks.add(throttle());
 		tasks.add(this.reprieves.update());
 		tasks.add(this.setup.room().tick());
 		tasks.add(this.setup.lookups().tick());
@@ -95,6 +96,14 @@ final class Upkeep {
 				.filter((report) -> report.isNeeded(works)))
 			.thenCompose((report) -> report.isPresent() ? this.table.submit(report.get().command())
 					: CompletableFuture.completedFuture(null));
+	}
+
+	private CompletableFuture<?> throttle() {
+		return this.table.readLocal((works) -> works.history().activity.permits.congested(works, this.runs::waiting))
+			.thenCompose((methods) -> CompletableFuture.allOf(methods.stream()
+				.filter((method) -> this.setup.upgraded.getAsBoolean())
+				.map((method) -> this.table.submit(new WorkerCommand.Throttle(method)))
+				.toArray(CompletableFuture<?>[]::new)));
 	}
 
 	/** Steps with a timeout are interrupted when their work is cancelled. */

@@ -55,6 +55,22 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 	}
 
 	/**
+	 * A method with a rate admits no work for a second. A node of 0.0.6 would stop at it.
+	 */
+	record Throttle(String method) implements WorkerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			Gate gate = table.gates().get(this.method);
+			if (gate != null) {
+				gate.count(this.method, gate.perSecond, at);
+			}
+			return null;
+		}
+
+	}
+
+	/**
 	 * A node gets no more works.
 	 *
 	 * @param queued those that it has not begun, and that others get at once

@@ -170,6 +170,21 @@ class QueueTests {
 	}
 
 	@Test
+	@Tag("full")
+	void workflowsThatAreAheadOfTheirRateHoldBackTheQueue() {
+		IntStream.range(0, 3000)
+			.mapToObj((number) -> this.work.start("w" + number, "brisk", "ann"))
+			.toList()
+			.forEach(WorkCluster::answer);
+		patiently().until(() -> row("brisk").running() >= 120);
+		this.service.release(3000);
+
+		MethodRow calm = patiently().until(() -> row("brisk"), (row) -> row.running() <= 20 + Permits.SURPLUS);
+		assertThat(calm.queued()).isGreaterThan(2000);
+		patiently().until(() -> row("brisk").queued() < calm.queued());
+	}
+
+	@Test
 	void aTimeLimitStandsStillWhileItsWorkflowIsQueued() {
 		for (String id : List.of("accepted", "undecided", "late")) {
 			answer(this.work.start(id, "reserve", id));
@@ -285,6 +300,12 @@ class QueueTests {
 			if (!steps.await("accepted", Boolean.class)) {
 				steps.await("reconsidered", Boolean.class);
 			}
+		}
+
+		@Durable(name = "brisk", perSecond = 20)
+		void brisk(String to, Steps steps) {
+			QueueTests.this.service.acquireUninterruptibly();
+			steps.run("send", (key) -> QueueTests.this.calls.add(to));
 		}
 
 		@Durable(name = "late", perSecond = 1)

@@ -100,6 +100,11 @@ public final class FairQueue<T> {
 		return this.taken.getOrDefault(method, 0);
 	}
 
+	/** Returns how many elements of a method wait. */
+	public int waiting(String method) {
+		return this.queues.getOrDefault(method, Set.of()).size();
+	}
+
 	/** Returns the first elements that wait, up to a number for each method. */
 	public Stream<T> first(int most) {
 		return this.queues.values().stream().flatMap((queue) -> queue.stream().limit(most));
