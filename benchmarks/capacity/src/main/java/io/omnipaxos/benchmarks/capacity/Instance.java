@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,10 +85,15 @@ final class Instance implements AutoCloseable {
 		if (!this.process.isAlive()) {
 			throw new IllegalStateException("An instance has ended. See " + this.output);
 		}
-		return HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + this.port + path))
-			.method(method, BodyPublishers.noBody())
-			.timeout(CapacityRun.PATIENCE)
-			.build(), BodyHandlers.ofString());
+		try {
+			return HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + this.port + path))
+				.method(method, BodyPublishers.noBody())
+				.timeout(CapacityRun.PATIENCE)
+				.build(), BodyHandlers.ofString());
+		}
+		catch (HttpTimeoutException ex) {
+			throw new IllegalStateException("%s has got no response. See %s".formatted(path, this.output), ex);
+		}
 	}
 
 	/** Kills it, so that the next start gets no snapshot from a stop. */

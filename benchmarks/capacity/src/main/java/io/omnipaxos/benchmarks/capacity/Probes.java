@@ -46,7 +46,7 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	@PostMapping("/settled")
 	int settled() {
-		return (running() < 10 && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
+		return (this.shop.isCalm() && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
 	}
 
 	private int running() {

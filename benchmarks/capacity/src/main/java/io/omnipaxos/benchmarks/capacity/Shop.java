@@ -95,8 +95,17 @@ record Shop(OmniPaxosNode node, DurableWork work, WorkRunner runner, Replicated<
 			}
 		}
 		refusals.stream().findFirst().ifPresent((first) -> logger.warn("{}: {}", Kind.Signs.REFUSED, first.toString()));
-		CapacityRun.await("the workflows have run", () -> this.work.count().join().getOrDefault(State.RUNNING, 0) < 10);
+		CapacityRun.await("the workflows have run", this::isCalm);
 		return (long) kind.portion() - refusals.size();
+	}
+
+	/** A backlog keeps running at its rate. */
+	boolean isCalm() {
+		return this.work.list(State.RUNNING, GROUP)
+			.join()
+			.stream()
+			.filter((status) -> !status.method().equals(Kind.BACKLOG.method()))
+			.count() < 10;
 	}
 
 	private static List<CompletableFuture<?>> portion(Kind kind, int from, IntFunction<CompletableFuture<?>> call) {
