@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MembershipTests {
 
 	/** If a rule is taken out, one of the usual histories from here on fails. */
-	private static final long SEED = Long.getLong("omnipaxos.membership.seed", 200);
+	private static final long SEED = Long.getLong("omnipaxos.membership.seed", 50);
 
 	private static final long RUNS = Long.getLong("omnipaxos.membership.runs", 300);
 
