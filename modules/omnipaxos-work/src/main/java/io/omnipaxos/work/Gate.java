@@ -72,15 +72,15 @@ final class Gate {
 			this.running.add(id);
 			admitted.add(id);
 		}
-		count(method, admitted.size(), at);
+		count(method, admitted.size(), Duration.ofSeconds(1), at);
 		return admitted;
 	}
 
-	/** Lets so many admissions count against the rate for a second. */
-	void count(String method, int admissions, Applied at) {
+	/** Lets so many admissions count against the rate for a time. */
+	void count(String method, int admissions, Duration time, Applied at) {
 		if (this.perSecond > 0 && admissions > 0) {
 			this.recent += admissions;
-			at.later(Duration.ofSeconds(1), new TimerCommand.Refill(method, admissions));
+			at.later(time, new TimerCommand.Refill(method, admissions));
 		}
 	}
 

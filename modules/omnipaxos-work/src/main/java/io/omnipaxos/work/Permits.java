@@ -15,6 +15,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.RunCommand.Begin;
+import io.omnipaxos.work.WorkerCommand.Throttle;
 
 /**
  * A semaphore for each method with a rate, which has as many permits as the rate. All
@@ -27,7 +28,7 @@ final class Permits {
 	/** For so long after its call, a step keeps its permit. */
 	static final Duration KEPT = Duration.ofSeconds(1);
 
-	/** So many runs may wait in addition to those that a rate lets begin in a second. */
+	/** So many runs may wait in addition to those that begin during a throttle. */
 	static final int SURPLUS = 20;
 
 	private static final String NAME = Names.internal("permit ");
@@ -90,8 +91,8 @@ final class Permits {
 		return this.lines.entrySet().stream().filter((line) -> {
 			Gate gate = table.gates().get(line.getKey());
 			int waiting = line.getValue().waiting.size();
-			return gate != null && !gate.queue.isEmpty() && waiting > 0
-					&& waiting + unstarted.applyAsInt(line.getKey()) - SURPLUS > gate.perSecond;
+			return gate != null && !gate.queue.isEmpty() && waiting > 0 && waiting + unstarted.applyAsInt(line.getKey())
+					- SURPLUS > (long) Throttle.SECONDS * gate.perSecond;
 		}).map(Map.Entry::getKey).toList();
 	}
 

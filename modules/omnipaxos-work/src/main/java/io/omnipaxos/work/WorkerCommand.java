@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -55,15 +56,18 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 	}
 
 	/**
-	 * A method with a rate admits no work for a second. A node of 0.0.6 would stop at it.
+	 * A method with a rate admits no work for a moment. A node of 0.0.6 would stop at it.
 	 */
 	record Throttle(String method) implements WorkerCommand<@Nullable Void> {
+
+		/** A node repeats it about every second, which must leave no gap. */
+		static final int SECONDS = 2;
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			Gate gate = table.gates().get(this.method);
 			if (gate != null) {
-				gate.count(this.method, gate.perSecond, at);
+				gate.count(this.method, gate.perSecond, Duration.ofSeconds(SECONDS), at);
 			}
 			return null;
 		}

@@ -172,16 +172,18 @@ class QueueTests {
 	@Test
 	@Tag("full")
 	void workflowsThatAreAheadOfTheirRateHoldBackTheQueue() {
-		IntStream.range(0, 3000)
+		IntStream.range(0, 1000)
 			.mapToObj((number) -> this.work.start("w" + number, "brisk", "ann"))
 			.toList()
 			.forEach(WorkCluster::answer);
-		patiently().until(() -> row("brisk").running() >= 120);
-		this.service.release(3000);
+		patiently().until(() -> this.service.getQueueLength() >= 200);
+		this.service.release(1000);
+		int before = answer(this.work.count()).get(State.WAITING);
 
-		MethodRow calm = patiently().until(() -> row("brisk"), (row) -> row.running() <= 20 + Permits.SURPLUS);
-		assertThat(calm.queued()).isGreaterThan(2000);
-		patiently().until(() -> row("brisk").queued() < calm.queued());
+		patiently().until(() -> this.calls.size() >= 140);
+		int after = answer(this.work.count()).get(State.WAITING);
+		assertThat(before - after).as("admitted during 140 calls").isLessThanOrEqualTo(60);
+		patiently().until(() -> answer(this.work.count()).get(State.WAITING) < after);
 	}
 
 	@Test
