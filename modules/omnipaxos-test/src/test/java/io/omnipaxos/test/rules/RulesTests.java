@@ -22,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RulesTests {
 
-	private static final long PATIENCE = Long.getLong("omnipaxos.rules.seconds", 120);
+	/** Seconds of processor time. The rarest failure takes about 120. */
+	private static final long PATIENCE = Long.getLong("omnipaxos.rules.seconds", 600);
 
 	private static final List<String> ONLY = List.of(System.getProperty("omnipaxos.rules.only", "").split(","));
 
