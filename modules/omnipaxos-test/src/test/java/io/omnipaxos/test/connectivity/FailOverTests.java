@@ -4,6 +4,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.Limits;
+import io.omnipaxos.core.OmniPaxos;
 import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.test.simulation.SimulatedAppend;
@@ -129,6 +130,24 @@ class FailOverTests {
 			}
 			cluster.run(electionRounds(3));
 			assertThat(cluster.nodes()).extracting((node) -> node.core().status().promise()).containsOnly(led);
+		}
+	}
+
+	/** The heartbeats of its present round were lost before it returned. */
+	@Test
+	void aNodeThatIsAskedToLeadRightAfterAPartitionKeepsTheLead() {
+		for (int seed = 1; seed <= 20; seed++) {
+			SimulatedCluster cluster = stable(seed);
+			cluster.links().isolate(UP_TO_DATE);
+			cluster.run(electionRounds(3 + seed / 20.0));
+			cluster.links().healAll();
+
+			cluster.tell(UP_TO_DATE, "take over", OmniPaxos::tryBecomeLeader);
+			cluster.run(electionRounds(5));
+
+			assertThat(cluster.nodes()).as("seed %d", seed)
+				.extracting((node) -> node.core().status().promise().pid())
+				.containsOnly(UP_TO_DATE);
 		}
 	}
 

@@ -48,6 +48,12 @@ public final class BallotLeaderElection {
 	private long round;
 
 	/**
+	 * Whether this node has taken over since the round began. Missing replies then say
+	 * nothing about its lead, as its links may have returned after it had asked.
+	 */
+	private boolean leadsSinceThisRound;
+
+	/**
 	 * This node's latest ballot. The node leads it, or tries to, while it equals
 	 * {@code leader}, unless its number is {@link #NOT_LED}.
 	 */
@@ -142,6 +148,7 @@ public final class BallotLeaderElection {
 	public void startRound() {
 		this.replies.clear();
 		this.round++;
+		this.leadsSinceThisRound = false;
 		this.local.peers().forEach(this::ask);
 	}
 
@@ -245,6 +252,7 @@ public final class BallotLeaderElection {
 	/** Returns a new ballot of this node that exceeds all known ones, and adopts it. */
 	Ballot takeOver(TakeOver reason) {
 		this.reason = reason;
+		this.leadsSinceThisRound = true;
 		this.replies.regain(this.leader.pid());
 		long n = Math.max(this.local.log().promise().n(), Math.max(this.own.n(), this.leader.n()));
 		n = Math.max(n, this.highestRefusal.n());
@@ -293,7 +301,7 @@ public final class BallotLeaderElection {
 		}
 		int needed = accepting ? this.local.cluster().writeQuorum() : this.local.prepareQuorum();
 		long followers = replies().size() - followersOfHigher().size();
-		return followers + 1 >= needed;
+		return followers + 1 >= needed || (this.leadsSinceThisRound && followersOfHigher().isEmpty());
 	}
 
 	/**
