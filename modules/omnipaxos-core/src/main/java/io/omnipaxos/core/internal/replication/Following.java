@@ -177,8 +177,10 @@ public final class Following implements RoleState {
 		}
 	}
 
+	/** The log is only shorter than confirmed if a faulty peer has contradicted it. */
 	private void decideWhatBothHold() {
-		this.local.log().decide(Math.min(this.confirmed, this.confirmedByLeader));
+		ReplicaLog log = this.local.log();
+		log.decide(Math.min(log.accepted(), Math.min(this.confirmed, this.confirmedByLeader)));
 	}
 
 	/**

@@ -158,6 +158,17 @@ class NonsenseTests {
 	}
 
 	@Test
+	void aPieceThatContradictsConfirmedEntriesDoesNotStopAFollower() {
+		follow();
+		this.node.hear(3, new AcceptDecide(FIRST, 0, List.of(proposal(2, 1, 1), proposal(2, 1, 2)), 0));
+		this.node.hear(2, new DecidedPiece(FIRST, 0, List.of(proposal(3, 1, 1)), 1));
+
+		this.node.hear(3, new Accepted(FIRST, 2, 0, false));
+
+		assertThat(this.node.replica().indexes().decided()).isOne();
+	}
+
+	@Test
 	@Tag("full")
 	void theSessionTableDoesNotGrowWithEveryPidThatIsNamed() {
 		follow();
