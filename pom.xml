@@ -285,6 +285,10 @@
 							<include>**/*Tests.java</include>
 						</includes>
 						<trimStackTrace>false</trimStackTrace>
+						<systemPropertyVariables>
+							<!-- Tests block in runAsync, whose pool would have one thread less than there are cores. -->
+							<java.util.concurrent.ForkJoinPool.common.parallelism>128</java.util.concurrent.ForkJoinPool.common.parallelism>
+						</systemPropertyVariables>
 						<properties>
 							<configurationParameters>
 								junit.jupiter.execution.parallel.enabled = ${parallel.classes}
@@ -301,6 +305,11 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-failsafe-plugin</artifactId>
 					<version>3.6.1</version>
+					<configuration>
+						<systemPropertyVariables>
+							<java.util.concurrent.ForkJoinPool.common.parallelism>128</java.util.concurrent.ForkJoinPool.common.parallelism>
+						</systemPropertyVariables>
+					</configuration>
 				</plugin>
 				<plugin>
 					<groupId>org.springframework.boot</groupId>
