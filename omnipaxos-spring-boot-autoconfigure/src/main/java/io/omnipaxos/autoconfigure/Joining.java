@@ -1,7 +1,6 @@
 package io.omnipaxos.autoconfigure;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -11,6 +10,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ final class Joining {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-	private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+	private static final Executor SOON = DaemonThread.after(1, TimeUnit.SECONDS);
 
 	/**
 	 * Configuration number under which the storage records that this node is a member. No
@@ -90,7 +90,7 @@ final class Joining {
 				logger.info("{} does not join yet: {}", self(), failure.getMessage());
 				SOON.execute(this::join);
 			}
-		});
+		}, DaemonThread::run);
 	}
 
 	private void remember() {

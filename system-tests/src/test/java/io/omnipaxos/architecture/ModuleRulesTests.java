@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -102,7 +103,7 @@ class ModuleRulesTests {
 	/** Internal classes of {@code omnipaxos-log} that any module above it may use. */
 	private static final DescribedPredicate<JavaClass> PARTICIPANTS = named("io.omnipaxos.node.internal.server",
 			"Participants", "InstanceReport")
-		.or(named("io.omnipaxos.node.internal.log", "Room"));
+		.or(named("io.omnipaxos.node.internal.log", "DaemonThread", "Room"));
 
 	/**
 	 * Classes through which users enter a module. They use its internal packages, and no
@@ -186,6 +187,23 @@ class ModuleRulesTests {
 					"DefaultReplicatedLog", "HistoryLostException", "LogSubscription", "Participants", "PendingAppend",
 					"PieceListener", "Replica", "ReplicaView", "RequestGate", "Room", "Pieces", "StateFollower",
 					"StateKeeper", "Subscriptions", "WriteBarrier");
+	}
+
+	/**
+	 * The application may occupy that pool. The JDK's HTTP client uses it for the answers
+	 * of {@code sendAsync}, even if it has an executor.
+	 */
+	@ParameterizedTest
+	@MethodSource("modules")
+	void theLibraryDoesNotWaitForTheCommonPool(String module) {
+		noClasses().that()
+			.resideOutsideOfPackages("io.omnipaxos.simulation..", "io.omnipaxos.playground..")
+			.should(callMethodWhere(DescribedPredicate.describe("it uses the common pool",
+					(call) -> call.getTargetOwner().getPackageName().startsWith("java.")
+							&& call.getName().matches(".*Async|delayedExecutor")
+							&& call.getTarget().getRawParameterTypes().stream().noneMatch(type(Executor.class)))))
+			.allowEmptyShould(true)
+			.check(Project.classesOf(module));
 	}
 
 	@ParameterizedTest

@@ -23,6 +23,7 @@ import io.omnipaxos.cache.EvictionTable.Evicted;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
@@ -138,7 +139,7 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 	/** Same as above, without blocking. Completes on a thread that callbacks may use. */
 	CompletableFuture<Long> startForCaller(List<Integer> slots) {
 		return start(slots, List.of(Slots.ALL)).whenCompleteAsync((index, failure) -> {
-		});
+		}, DaemonThread::run);
 	}
 
 	/**

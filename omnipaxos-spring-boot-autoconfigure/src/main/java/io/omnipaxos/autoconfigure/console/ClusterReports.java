@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
+import io.omnipaxos.node.internal.log.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -165,7 +166,7 @@ final class ClusterReports {
 				.thenAcceptAsync((answer) -> {
 					this.report = JSON.readValue(answer, ConsoleReport.class);
 					this.reportNanos = System.nanoTime();
-				});
+				}, DaemonThread::run);
 		}
 
 		synchronized CompletableFuture<Void> underWay() {

@@ -1,10 +1,10 @@
 package io.omnipaxos.autoconfigure.discovery;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -44,8 +44,7 @@ final class VoteAfterStart implements SmartLifecycle, ApplicationListener<Applic
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent && event.getSource() == this.application) {
-			CompletableFuture.delayedExecutor(this.longestRunners.toMillis(), TimeUnit.MILLISECONDS)
-				.execute(this::hasStarted);
+			DaemonThread.after(this.longestRunners.toMillis(), TimeUnit.MILLISECONDS).execute(this::hasStarted);
 		}
 		else if (event instanceof AvailabilityChangeEvent<?> change
 				&& change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {

@@ -1,10 +1,10 @@
 package io.omnipaxos.autoconfigure.internal;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +44,7 @@ final class CutOffNode {
 			.anyMatch((now) -> now.leader() || now.prepareQuorum());
 		long latest = reaches ? System.nanoTime() : reached;
 		if (System.nanoTime() - latest <= this.patience.toNanos()) {
-			CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS).execute(() -> look(latest));
+			DaemonThread.after(LOOK_MILLIS, TimeUnit.MILLISECONDS).execute(() -> look(latest));
 		}
 		else {
 			// Otherwise the node has stopped meanwhile.

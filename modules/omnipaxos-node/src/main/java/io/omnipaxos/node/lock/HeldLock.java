@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.LogSealedException;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.lock.LockTable.Extend;
 import io.omnipaxos.node.lock.LockTable.Release;
 import io.omnipaxos.node.lock.LockTable.Take;
@@ -282,7 +283,7 @@ final class HeldLock implements ClusterLock {
 	}
 
 	private static Executor delayed(long millis) {
-		return (millis > 0) ? CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS) : Runnable::run;
+		return (millis > 0) ? DaemonThread.after(millis, TimeUnit.MILLISECONDS) : Runnable::run;
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,7 @@ final class OtherHolders {
 				held.completeExceptionally(failure);
 			}
 			else if (!held.isDone()) {
-				CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS).execute(() -> begin(name, held));
+				DaemonThread.after(RETRY_MILLIS, TimeUnit.MILLISECONDS).execute(() -> begin(name, held));
 			}
 		});
 	}

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.ClockAnswer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -162,8 +163,7 @@ final class ClusterClock {
 			return;
 		}
 		ask();
-		CompletableFuture.delayedExecutor(RETRY.toMillis(), TimeUnit.MILLISECONDS)
-			.execute(() -> compareSince(begin, compared));
+		DaemonThread.after(RETRY.toMillis(), TimeUnit.MILLISECONDS).execute(() -> compareSince(begin, compared));
 	}
 
 	/** Compares the clocks again if the last comparison is too old. */

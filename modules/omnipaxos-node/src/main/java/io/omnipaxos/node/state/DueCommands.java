@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.node.Appended;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.Origin;
@@ -272,8 +273,7 @@ final class DueCommands {
 		if (end < this.alarm) {
 			this.alarm = end;
 			int number = ++this.alarms;
-			CompletableFuture.delayedExecutor(end - now, TimeUnit.MILLISECONDS)
-				.execute(() -> run(0, () -> called(number)));
+			DaemonThread.after(end - now, TimeUnit.MILLISECONDS).execute(() -> run(0, () -> called(number)));
 		}
 	}
 
@@ -291,8 +291,7 @@ final class DueCommands {
 			return true;
 		}).whenComplete((done, failure) -> {
 			if (failure instanceof OverloadedException) {
-				CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-					.execute(() -> run(position, task));
+				DaemonThread.after(RETRY_MILLIS, TimeUnit.MILLISECONDS).execute(() -> run(position, task));
 			}
 		});
 	}

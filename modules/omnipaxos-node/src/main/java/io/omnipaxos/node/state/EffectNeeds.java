@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Need;
 
@@ -235,11 +236,10 @@ final class EffectNeeds {
 		this.log.append(StateEntryCodec.encode(need)).whenComplete((where, refusal) -> {
 			if (refusal != null) {
 				this.said = false;
-				CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
-					.execute(() -> this.state.at(0, (machine) -> {
-						check(machine);
-						return true;
-					}));
+				DaemonThread.after(RETRY_MILLIS, TimeUnit.MILLISECONDS).execute(() -> this.state.at(0, (machine) -> {
+					check(machine);
+					return true;
+				}));
 			}
 		});
 	}

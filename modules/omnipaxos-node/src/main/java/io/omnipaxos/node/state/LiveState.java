@@ -23,6 +23,7 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.internal.follow.PieceListener;
 import io.omnipaxos.node.internal.follow.Subscriptions;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Called;
 import io.omnipaxos.node.state.StateEntry.Closed;
@@ -342,7 +343,7 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		logger.error("Log {}: {}. This node rebuilds the state after {}", this.log.name(), reason, rest, cause);
 		this.trouble = new Trouble(Condition.RECOVERING,
 				"The state is being rebuilt, after %s at index %s".formatted(cause, this.machine.next()), cause);
-		CompletableFuture.delayedExecutor(rest.toMillis(), TimeUnit.MILLISECONDS).execute(this::startAnew);
+		DaemonThread.after(rest.toMillis(), TimeUnit.MILLISECONDS).execute(this::startAnew);
 	}
 
 	private void startAnew() {

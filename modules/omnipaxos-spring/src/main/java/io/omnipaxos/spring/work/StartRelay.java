@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.StepStatus;
@@ -114,7 +115,7 @@ final class StartRelay {
 		}
 		else {
 			// Requests are served before the runner starts, and after it has stopped.
-			CompletableFuture.runAsync(this::pass);
+			DaemonThread.run(this::pass);
 		}
 		return passed;
 	}

@@ -27,7 +27,7 @@ import io.omnipaxos.http.internal.receiving.PeerRequest;
 import io.omnipaxos.http.internal.recognising.StreamHandshake;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.http.internal.recognising.StreamSecret;
-import io.omnipaxos.http.internal.sending.LimitedText;
+import io.omnipaxos.http.internal.sending.Exchanges;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -99,8 +99,7 @@ public final class GreetingExchange {
 		if (!this.secrets.isEmpty()) {
 			request.header(StreamHandshake.PROOF, this.secrets.get(0).prove(question(text)));
 		}
-		return this.client.get()
-			.sendAsync(request.build(), (response) -> new LimitedText())
+		return Exchanges.start(this.client.get(), request.build())
 			.thenApply((response) -> read(response, text))
 			.thenApply((answer) -> {
 				this.names.learn(answer.greeting().ticket().pid(), answer.host(), address);

@@ -13,6 +13,7 @@ import io.omnipaxos.http.internal.founding.Greeting.Member;
 import io.omnipaxos.http.internal.receiving.PeerRequest;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.node.wire.Repetitions;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class OtherCluster {
 	/** Members greet an address that has not answered yet in every period. */
 	private static final Duration PERIOD = Founding.PERIOD.multipliedBy(3);
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+	private static final Executor LATER = DaemonThread.after(PERIOD.toMillis(), TimeUnit.MILLISECONDS);
 
 	private final OmniPaxosNode node;
 

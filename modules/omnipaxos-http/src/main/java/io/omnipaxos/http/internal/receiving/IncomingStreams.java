@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +24,7 @@ import io.omnipaxos.http.internal.sending.PeerLink;
 import io.omnipaxos.http.internal.sending.PeerLinks;
 import io.omnipaxos.node.Transport.Peers;
 import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.Repetitions;
 import org.jspecify.annotations.Nullable;
@@ -386,7 +386,7 @@ public final class IncomingStreams {
 	}
 
 	private static void later(Runnable cutting) {
-		CompletableFuture.delayedExecutor(StreamExchange.REFUSAL_SECONDS, TimeUnit.SECONDS).execute(cutting);
+		DaemonThread.after(StreamExchange.REFUSAL_SECONDS, TimeUnit.SECONDS).execute(cutting);
 	}
 
 	/** Closes the connections of streams without data for the given time. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads only the beginning of an answer, which may be of any length.
  */
-public final class LimitedText implements BodySubscriber<String> {
+final class LimitedText implements BodySubscriber<String> {
 
 	private static final int MAX_BYTES = 4 << 10;
 

@@ -116,7 +116,7 @@ public final class StreamClient {
 	}
 
 	private CompletableFuture<HttpResponse<String>> exchange(HttpRequest.Builder request) {
-		return this.http.client(this.peer).sendAsync(request.build(), (response) -> new LimitedText());
+		return Exchanges.start(this.http.client(this.peer), request.build());
 	}
 
 	Diagnosis diagnosis() {

@@ -2,11 +2,12 @@ package io.omnipaxos.http.internal.sending;
 
 import java.net.http.HttpRequest.BodyPublisher;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.omnipaxos.node.internal.log.DaemonThread;
 
 /** A body that starts immediately, and ends after a moment. */
 final class TrialBody implements BodyPublisher {
@@ -30,8 +31,7 @@ final class TrialBody implements BodyPublisher {
 			public void request(long n) {
 				if (begun.compareAndSet(false, true)) {
 					subscriber.onNext(ByteBuffer.wrap(new byte[] { 0 }));
-					CompletableFuture.delayedExecutor(OPEN_MILLIS, TimeUnit.MILLISECONDS)
-						.execute(subscriber::onComplete);
+					DaemonThread.after(OPEN_MILLIS, TimeUnit.MILLISECONDS).execute(subscriber::onComplete);
 				}
 			}
 

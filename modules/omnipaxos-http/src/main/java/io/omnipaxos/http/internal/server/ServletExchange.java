@@ -4,12 +4,12 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.http.internal.receiving.StreamExchange;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -151,7 +151,7 @@ public final class ServletExchange implements StreamExchange, AsyncListener {
 			// them.
 			if (reason.status() != HttpServletResponse.SC_SERVICE_UNAVAILABLE) {
 				ServletExchange rest = of(request.startAsync());
-				CompletableFuture.delayedExecutor(REFUSAL_SECONDS, TimeUnit.SECONDS).execute(rest::lose);
+				DaemonThread.after(REFUSAL_SECONDS, TimeUnit.SECONDS).execute(rest::lose);
 			}
 		}
 		catch (IOException ex) {

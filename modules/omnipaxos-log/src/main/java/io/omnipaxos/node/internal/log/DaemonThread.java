@@ -1,6 +1,13 @@
 package io.omnipaxos.node.internal.log;
 
-/** Threads that do not keep the process alive. */
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Threads that do not keep the process alive. They also replace the JDK's common pool,
+ * which the application may occupy: on two cores, it has a single thread.
+ */
 public final class DaemonThread {
 
 	private DaemonThread() {
@@ -11,6 +18,16 @@ public final class DaemonThread {
 		Thread thread = new Thread(task, name);
 		thread.setDaemon(true);
 		return thread;
+	}
+
+	/** Runs a task on a new thread. */
+	public static void run(Runnable task) {
+		of(task, "omnipaxos-task").start();
+	}
+
+	/** Returns an executor that runs each task on a new thread, after a delay. */
+	public static Executor after(long delay, TimeUnit unit) {
+		return CompletableFuture.delayedExecutor(delay, unit, DaemonThread::run);
 	}
 
 }
