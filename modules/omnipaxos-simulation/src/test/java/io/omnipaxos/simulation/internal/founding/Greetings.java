@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -74,8 +75,14 @@ final class Greetings extends HttpClient {
 	}
 
 	@Override
-	public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> bodyHandler) throws IOException {
-		throw new UnsupportedOperationException();
+	public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> bodyHandler)
+			throws IOException, InterruptedException {
+		try {
+			return sendAsync(request, bodyHandler).get();
+		}
+		catch (ExecutionException ex) {
+			throw new IOException(ex.getCause());
+		}
 	}
 
 	@Override
