@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import io.omnipaxos.node.internal.log.DaemonThread;
 
 /**
- * Waits for each answer on a thread of its own. {@link HttpClient#sendAsync} would
- * deliver it through the JDK's common pool, which the application may occupy.
+ * Waits for each answer on a separate thread. {@link HttpClient#sendAsync} would deliver
+ * it through the JDK's common pool, which the application may occupy.
  */
 public final class Exchanges {
 
