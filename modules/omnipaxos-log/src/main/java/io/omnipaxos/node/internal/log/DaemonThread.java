@@ -20,9 +20,11 @@ public final class DaemonThread {
 		return thread;
 	}
 
-	/** Runs a task on a new thread. */
+	/** Runs a task on a new thread that inherits no thread-locals, such as a tenant. */
 	public static void run(Runnable task) {
-		of(task, "omnipaxos-task").start();
+		Thread thread = new Thread(null, task, "omnipaxos-task", 0, false);
+		thread.setDaemon(true);
+		thread.start();
 	}
 
 	/** Returns an executor that runs each task on a new thread, after a delay. */
