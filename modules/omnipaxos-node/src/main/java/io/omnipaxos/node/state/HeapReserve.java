@@ -39,6 +39,9 @@ final class HeapReserve {
 	/** A heap that has lost the reserve is too fragmented or full from here on. */
 	private static final double FULL_AFTER_LOSS = 0.85;
 
+	/** A scan keeps what it reads if the used heap grows by so many bytes. */
+	private static final long GROWTH = HEAP / 100;
+
 	private final List<SoftReference<byte[]>> pieces = new ArrayList<>();
 
 	/** Whether what is read is expected to stay in the heap. */
@@ -47,6 +50,9 @@ final class HeapReserve {
 	private long loaded;
 
 	private long checked;
+
+	/** The used heap when a scan first found it full, and zero until then. */
+	private long usedWhenFull;
 
 	/** Is cleared by the first collection after a check. */
 	private WeakReference<Object> sentinel = new WeakReference<>(this);
@@ -61,7 +67,7 @@ final class HeapReserve {
 
 	/**
 	 * Returns one for objects that are usually dropped at once. A heap that was crowded
-	 * before does not end that, as long as it keeps the reserve.
+	 * before does not end that, as long as it gets no fuller.
 	 */
 	static HeapReserve forScan() {
 		return new HeapReserve(false);
@@ -80,16 +86,25 @@ final class HeapReserve {
 		boolean lost = this.pieces.stream().anyMatch((piece) -> piece.get() == null);
 		if (lost || (this.keeping && this.sentinel.get() == null && isUsed(FULL_WITH_RESERVE))) {
 			this.pieces.clear();
-			if (isUsedWithoutGarbage(lost ? FULL_AFTER_LOSS : FULL)) {
+			if (isUsedWithoutGarbage(lost ? FULL_AFTER_LOSS : FULL) && (this.keeping || getsFuller())) {
 				throw new ExhaustedException(this.loaded);
 			}
 		}
 		this.sentinel = new WeakReference<>(new Object());
 		if (this.pieces.isEmpty() && isUsed(TIGHT)) {
-			while (this.pieces.size() < PIECES) {
+			while (this.pieces.size() < ((this.usedWhenFull == 0) ? PIECES : PIECES / 2)) {
 				this.pieces.add(new SoftReference<>(new byte[PIECE]));
 			}
 		}
+	}
+
+	/** The reserve itself may have filled the heap, so a scan goes on with half of it. */
+	private boolean getsFuller() {
+		if (this.usedWhenFull == 0) {
+			this.usedWhenFull = used();
+			return false;
+		}
+		return used() - this.usedWhenFull > GROWTH;
 	}
 
 	private static boolean isUsedWithoutGarbage(double part) {
@@ -100,7 +115,11 @@ final class HeapReserve {
 	}
 
 	private static boolean isUsed(double part) {
-		return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() > part * HEAP;
+		return used() > part * HEAP;
+	}
+
+	private static long used() {
+		return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
 	}
 
 	/** Returns a stream that {@linkplain #load counts} what is read from another. */

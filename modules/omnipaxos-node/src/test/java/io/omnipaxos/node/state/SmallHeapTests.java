@@ -1,5 +1,6 @@
 package io.omnipaxos.node.state;
 
+import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 import io.omnipaxos.core.ServerConfig;
@@ -47,6 +49,12 @@ class SmallHeapTests {
 		assertThat(outputOf(directory, collector, LargeApplication.class)).contains("other objects take");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "Serial", "G1" })
+	void aScanInACrowdedHeapOnlyEndsIfItKeepsWhatItReads(String collector, @TempDir Path directory) throws Exception {
+		assertThat(outputOf(directory, collector, Scans.class)).contains("Read all", "no room for a copy");
+	}
+
 	private static String outputOf(Path directory, String collector, Class<?> program, String... arguments)
 			throws Exception {
 		Path output = directory.resolve("output");
@@ -65,6 +73,44 @@ class SmallHeapTests {
 		finally {
 			process.destroyForcibly();
 		}
+	}
+
+	/** Leaves less of the heap than a {@link HeapReserve} takes. */
+	static final class Scans {
+
+		private static final int PIECE = 16 << 10;
+
+		private static final List<byte[]> KEPT = new ArrayList<>();
+
+		private Scans() {
+		}
+
+		public static void main(String[] args) {
+			// This also sets up logging, as an application does before its heap is full.
+			System.out.println("The heap has " + Room.text(Runtime.getRuntime().maxMemory()));
+			SoftReference<byte[][]> rest = new SoftReference<>(new byte[(4 << 20) / PIECE][PIECE]);
+			while (rest.get() != null) {
+				KEPT.add(new byte[PIECE]);
+			}
+			scan((read) -> KEPT.set(0, read));
+			System.out.println("Read all");
+			try {
+				scan(KEPT::add);
+			}
+			catch (HeapReserve.ExhaustedException ex) {
+				KEPT.clear();
+				System.out.println(ex.getMessage());
+			}
+		}
+
+		private static void scan(Consumer<byte[]> reader) {
+			HeapReserve reserve = HeapReserve.forScan();
+			for (int read = 0; read < 20 << 20; read += PIECE) {
+				reserve.load(PIECE);
+				reader.accept(new byte[PIECE]);
+			}
+		}
+
 	}
 
 	static final class LargeApplication {
