@@ -46,11 +46,21 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	@PostMapping("/settled")
 	int settled() {
-		return (this.shop.isCalm() && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
+		return (running() == 0 && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
 	}
 
-	private int running() {
-		return this.work.count().join().getOrDefault(State.RUNNING, 0);
+	/** Includes those that are about to run, whose state in the table is "waiting". */
+	private long running() {
+		return inspection().methods()
+			.join()
+			.stream()
+			.filter((row) -> !row.method().equals(Kind.BACKLOG.method()))
+			.mapToLong((row) -> row.queued() + row.running())
+			.sum();
+	}
+
+	private Inspection inspection() {
+		return ((Inspection.Source) this.work).inspection();
 	}
 
 	@PostMapping("/await")
@@ -74,7 +84,7 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	@PostMapping("/page")
 	long page() {
-		Inspection console = ((Inspection.Source) this.work).inspection();
+		Inspection console = inspection();
 		return median((sample) -> {
 			long begun = System.nanoTime();
 			CompletableFuture
@@ -102,8 +112,7 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 	/** Counts the finished rows of a kind, and its workflows in progress. */
 	@PostMapping("/count")
 	long count(Kind kind) {
-		return rows(method(kind), State.DONE) + ((Inspection.Source) this.work).inspection()
-			.methods()
+		return rows(method(kind), State.DONE) + inspection().methods()
 			.join()
 			.stream()
 			.filter((row) -> row.method().equals(method(kind)))

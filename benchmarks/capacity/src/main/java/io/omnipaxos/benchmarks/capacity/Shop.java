@@ -100,7 +100,7 @@ record Shop(OmniPaxosNode node, DurableWork work, WorkRunner runner, Replicated<
 	}
 
 	/** A backlog keeps running at its rate. */
-	boolean isCalm() {
+	private boolean isCalm() {
 		return this.work.list(State.RUNNING, GROUP)
 			.join()
 			.stream()
