@@ -21,6 +21,7 @@ import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 
@@ -102,11 +103,7 @@ public final class OmniPaxosAutoConfiguration {
 	@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
 	@ConditionalOnMissingBean(name = "omniPaxosScheduler")
 	ScheduledExecutorService omniPaxosScheduler() {
-		return Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "omnipaxos-ticks");
-			thread.setDaemon(true);
-			return thread;
-		});
+		return Executors.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-ticks"));
 	}
 
 	@Bean

@@ -42,6 +42,7 @@ import io.omnipaxos.http.internal.sending.StreamClient;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.FrameFormat;
 import org.jspecify.annotations.Nullable;
@@ -139,7 +140,7 @@ public final class PeerStreams implements Transport {
 			throw new IllegalStateException("The transport is already running");
 		}
 		ScheduledExecutorService executor = new ScheduledThreadPoolExecutor(1,
-				(task) -> daemon(task, "omnipaxos-streams"), new ThreadPoolExecutor.DiscardPolicy());
+				(task) -> DaemonThread.of(task, "omnipaxos-streams"), new ThreadPoolExecutor.DiscardPolicy());
 		PeerDirectory directory = new PeerDirectory(self, this.addresses, this.founding != null);
 		PeerCertificates certificates = new PeerCertificates(directory::certifiedAddressesOf,
 				this.security.peerNames());
@@ -244,21 +245,15 @@ public final class PeerStreams implements Transport {
 
 	/** Creates an executor whose idle threads end after a while. */
 	static ExecutorService threads(String name) {
-		return Executors.newCachedThreadPool((task) -> daemon(task, name));
+		return Executors.newCachedThreadPool((task) -> DaemonThread.of(task, name));
 	}
 
 	/** Same as above, with a maximum number of threads. */
 	static ExecutorService threads(String name, int most) {
 		ThreadPoolExecutor threads = new ThreadPoolExecutor(most, most, 1, TimeUnit.MINUTES,
-				new LinkedBlockingQueue<>(), (task) -> daemon(task, name));
+				new LinkedBlockingQueue<>(), (task) -> DaemonThread.of(task, name));
 		threads.allowCoreThreadTimeOut(true);
 		return threads;
-	}
-
-	private static Thread daemon(Runnable task, String name) {
-		Thread thread = new Thread(task, name);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.Request;
 import io.omnipaxos.bucket4j.BucketTable.Remove;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
 
 /** Bucket4j's way to the buckets in the replicated state. Thread-safe. */
@@ -27,11 +28,8 @@ final class ClusterProxyManager extends AbstractProxyManager<String> {
 	private static final int ID_BYTES = 18;
 
 	/** Runs the callbacks of the application, which may block. Idle threads end. */
-	private static final Executor CALLBACKS = Executors.newCachedThreadPool((task) -> {
-		Thread thread = new Thread(task, "omnipaxos-buckets");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private static final Executor CALLBACKS = Executors
+		.newCachedThreadPool((task) -> DaemonThread.of(task, "omnipaxos-buckets"));
 
 	private final Replicated<BucketTable> table;
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.node.NodeListener;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Divergence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,9 +44,7 @@ final class NodeEventPublisher implements NodeListener, Consumer<Divergence>, Di
 	}
 
 	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(task, "omnipaxos-events");
-		thread.setDaemon(true);
-		return thread;
+		return DaemonThread.of(task, "omnipaxos-events");
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.internal.log.DaemonThread;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -162,9 +163,7 @@ public final class NodeEnd implements SmartLifecycle, ApplicationListener<Contex
 
 	/** Runs an action that may wait for the calling thread. */
 	public static void apart(Runnable task) {
-		Thread thread = new Thread(task, "omnipaxos-stopping");
-		thread.setDaemon(true);
-		thread.start();
+		DaemonThread.of(task, "omnipaxos-stopping").start();
 	}
 
 	@Override

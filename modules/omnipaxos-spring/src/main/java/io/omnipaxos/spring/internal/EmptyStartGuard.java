@@ -18,6 +18,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.health.internal.Writes;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.spring.internal.PositionWatch.Finding;
 import io.omnipaxos.spring.internal.PositionWatch.Objection;
 import io.omnipaxos.spring.internal.PositionWatch.Sign;
@@ -79,9 +80,7 @@ public final class EmptyStartGuard {
 		this.node.logs().forEach(Writes::hold);
 		Checks started = new Checks(positions);
 		this.checks = started;
-		Thread thread = new Thread(started, "omnipaxos-positions");
-		thread.setDaemon(true);
-		thread.start();
+		DaemonThread.of(started, "omnipaxos-positions").start();
 	}
 
 	/** Ends the checks. Writes stay as they are. */

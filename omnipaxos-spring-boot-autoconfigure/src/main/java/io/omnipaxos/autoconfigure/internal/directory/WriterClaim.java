@@ -15,6 +15,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -139,9 +140,7 @@ final class WriterClaim implements AutoCloseable {
 	}
 
 	private void startAnswering() {
-		Thread thread = new Thread(this::answer, "omnipaxos-writer");
-		thread.setDaemon(true);
-		thread.start();
+		DaemonThread.of(this::answer, "omnipaxos-writer").start();
 	}
 
 	private void answer() {

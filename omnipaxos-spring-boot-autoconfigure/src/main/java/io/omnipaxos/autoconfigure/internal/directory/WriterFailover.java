@@ -11,6 +11,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.Repetitions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,11 +36,8 @@ final class WriterFailover implements AutoCloseable {
 
 	private final Consumer<StorageFactory> storageCheck;
 
-	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor((task) -> {
-		Thread daemon = new Thread(task, "omnipaxos-failover");
-		daemon.setDaemon(true);
-		return daemon;
-	});
+	private final ScheduledExecutorService thread = Executors
+		.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-failover"));
 
 	private final Repetitions repetitions = new Repetitions();
 

@@ -30,6 +30,7 @@ import io.omnipaxos.http.internal.receiving.PeerRequest;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.Repetitions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -145,11 +146,8 @@ public final class Founding {
 	 */
 	public synchronized CompletableFuture<Void> begin() {
 		if (this.thread == null) {
-			ScheduledExecutorService begun = Executors.newSingleThreadScheduledExecutor((task) -> {
-				Thread created = new Thread(task, "omnipaxos-founding");
-				created.setDaemon(true);
-				return created;
-			});
+			ScheduledExecutorService begun = Executors
+				.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-founding"));
 			begun.scheduleWithFixedDelay(this::look, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
 			this.thread = begun;
 		}

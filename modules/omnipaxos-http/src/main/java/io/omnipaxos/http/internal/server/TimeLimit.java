@@ -6,6 +6,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.omnipaxos.node.internal.log.DaemonThread;
+
 /**
  * Limits the time that a thread waits for a connection of the JDK's web server, which has
  * no timeouts. An interrupt closes the connection from which the thread reads.
@@ -22,11 +24,8 @@ public final class TimeLimit {
 	}
 
 	private static ScheduledThreadPoolExecutor clock() {
-		ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1, (task) -> {
-			Thread thread = new Thread(task, "omnipaxos-time-limit");
-			thread.setDaemon(true);
-			return thread;
-		});
+		ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1,
+				(task) -> DaemonThread.of(task, "omnipaxos-time-limit"));
 		clock.setRemoveOnCancelPolicy(true);
 		clock.setKeepAliveTime(1, TimeUnit.MINUTES);
 		clock.allowCoreThreadTimeOut(true);
