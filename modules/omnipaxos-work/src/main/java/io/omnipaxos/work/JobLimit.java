@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import io.omnipaxos.work.WorkerCommand.Limit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,28 +34,41 @@ final class JobLimit {
 	/** The runs whose code has not returned, by method. */
 	private final Map<String, Set<Ticket>> calling = new HashMap<>();
 
+	/** These methods share no places, because their runs may only wait for a permit. */
+	private final Set<String> withRate = new HashSet<>();
+
 	private @Nullable String latest;
 
 	private long sharedUntil = System.nanoTime();
 
 	boolean allows(String method, int threads) {
 		Set<Ticket> calls = this.calling.get(method);
-		return calls == null || ((calls.isEmpty() || total() < CALLS)
+		return calls == null || ((calls.isEmpty() || (this.withRate.contains(method) ? calls.size() : shared()) < CALLS)
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
-	private int total() {
-		return this.calling.values().stream().mapToInt(Set::size).sum();
+	private int shared() {
+		return this.calling.entrySet()
+			.stream()
+			.filter((calls) -> !this.withRate.contains(calls.getKey()))
+			.mapToInt((calls) -> calls.getValue().size())
+			.sum();
 	}
 
-	/** Notes a run of any method. */
-	void begin(Ticket run, boolean limited) {
+	/**
+	 * Notes a run of any method.
+	 * @param ofJob the limit of its method, or {@code null} if it is no job
+	 */
+	void begin(Ticket run, @Nullable Limit ofJob) {
 		if (this.latest != null && !this.latest.equals(run.method())) {
 			this.sharedUntil = System.nanoTime() + IN_USE_NANOS;
 		}
 		this.latest = run.method();
-		if (limited) {
+		if (ofJob != null && ofJob.atOnce() == 0) {
 			this.calling.computeIfAbsent(run.method(), (first) -> new HashSet<>()).add(run);
+			if (ofJob.perSecond() > 0) {
+				this.withRate.add(run.method());
+			}
 		}
 	}
 

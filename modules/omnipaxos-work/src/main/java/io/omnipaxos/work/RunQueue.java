@@ -140,8 +140,7 @@ final class RunQueue {
 		if (run != null) {
 			this.starting.add(run);
 			BeanMethod method = this.setup.methods.get(run.method());
-			this.jobs.begin(run,
-					method != null && method.job() != null && this.setup.limits.limit(method).atOnce() == 0);
+			this.jobs.begin(run, (method != null && method.job() != null) ? this.setup.limits.limit(method) : null);
 		}
 		return run;
 	}

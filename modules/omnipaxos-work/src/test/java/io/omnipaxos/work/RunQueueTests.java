@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
+import io.omnipaxos.work.WorkerCommand.Limit;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.patiently;
@@ -47,10 +48,10 @@ class RunQueueTests {
 	@Test
 	void fewerJobsWaitForTheirEndsOnceAnotherMethodIsInUse() {
 		JobLimit limit = new JobLimit();
-		limit.begin(new Ticket("letter", 1, "newsletter", 0), true);
+		limit.begin(new Ticket("letter", 1, "newsletter", 0), new Limit("newsletter", 0, 0));
 		assertThat(limit.allows("newsletter", 100)).isTrue();
 
-		limit.begin(new Ticket("order", 2, "checkout", 0), false);
+		limit.begin(new Ticket("order", 2, "checkout", 0), null);
 
 		assertThat(limit.allows("newsletter", 15)).isTrue();
 		assertThat(limit.allows("newsletter", 16)).isFalse();
@@ -61,15 +62,29 @@ class RunQueueTests {
 	void methodsShareEightJobsButEachGetsOne() {
 		JobLimit limit = new JobLimit();
 		for (int i = 0; i < 8; i++) {
-			limit.begin(new Ticket("export " + i, i, "export", 0), true);
+			limit.begin(new Ticket("export " + i, i, "export", 0), new Limit("export", 0, 0));
 		}
 		assertThat(limit.allows("mail", 0)).isTrue();
 
-		limit.begin(new Ticket("receipt", 8, "mail", 0), true);
+		limit.begin(new Ticket("receipt", 8, "mail", 0), new Limit("mail", 0, 0));
 		assertThat(limit.allows("mail", 1)).isFalse();
 
 		limit.end("export", (run) -> run.turn() < 2);
 		assertThat(limit.allows("mail", 1)).isTrue();
+	}
+
+	@Test
+	void jobsWithARateTakeNoPlacesFromOtherMethods() {
+		JobLimit limit = new JobLimit();
+		for (int i = 0; i < 8; i++) {
+			assertThat(limit.allows("invoice", i)).isTrue();
+			limit.begin(new Ticket("invoice " + i, i, "invoice", 0), new Limit("invoice", 0, 20));
+			assertThat(limit.allows("mail", i)).isTrue();
+			limit.begin(new Ticket("mail " + i, i, "mail", 0), new Limit("mail", 0, 0));
+		}
+
+		assertThat(limit.allows("invoice", 8)).isFalse();
+		assertThat(limit.allows("mail", 8)).isFalse();
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
