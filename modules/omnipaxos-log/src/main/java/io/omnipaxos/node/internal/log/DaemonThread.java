@@ -2,6 +2,8 @@ package io.omnipaxos.node.internal.log;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -9,6 +11,10 @@ import java.util.concurrent.TimeUnit;
  * which the application may occupy: on two cores, it has a single thread.
  */
 public final class DaemonThread {
+
+	/** Its threads end when they are idle, so that nothing has to stop it. */
+	private static final Executor POOL = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
+			new SynchronousQueue<>(), DaemonThread::ofPool);
 
 	private DaemonThread() {
 	}
@@ -20,14 +26,18 @@ public final class DaemonThread {
 		return thread;
 	}
 
-	/** Runs a task on a new thread that inherits no thread-locals, such as a tenant. */
+	/** Runs a task at once, without the caller's thread-locals, such as a tenant. */
 	public static void run(Runnable task) {
-		Thread thread = new Thread(null, task, "omnipaxos-task", 0, false);
-		thread.setDaemon(true);
-		thread.start();
+		POOL.execute(task);
 	}
 
-	/** Returns an executor that runs each task on a new thread, after a delay. */
+	private static Thread ofPool(Runnable task) {
+		Thread thread = new Thread(null, task, "omnipaxos-task", 0, false);
+		thread.setDaemon(true);
+		return thread;
+	}
+
+	/** Returns an executor that {@linkplain #run runs} each task after a delay. */
 	public static Executor after(long delay, TimeUnit unit) {
 		return CompletableFuture.delayedExecutor(delay, unit, DaemonThread::run);
 	}

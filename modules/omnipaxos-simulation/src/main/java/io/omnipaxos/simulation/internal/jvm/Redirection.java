@@ -41,9 +41,10 @@ final class Redirection implements ClassFileTransformer {
 	private static final Set<String> SEEDS = Set.of("java/util/concurrent/atomic/AtomicLong.getAndAdd",
 			"java/lang/Thread.threadId");
 
-	/** Fields of the JDK whose values are replaced. */
+	/** Static fields whose values are replaced. */
 	private static final Set<String> FIELDS = Set.of("java/util/ImmutableCollections.SALT32L",
-			"java/util/ImmutableCollections.REVERSE", "java/util/concurrent/CompletableFuture.ASYNC_POOL");
+			"java/util/ImmutableCollections.REVERSE", "java/util/concurrent/CompletableFuture.ASYNC_POOL",
+			"io/omnipaxos/node/internal/log/DaemonThread.POOL");
 
 	/**
 	 * Returns whether a class of the JDK reads the time, uses random numbers or creates
@@ -147,7 +148,7 @@ final class Redirection implements ClassFileTransformer {
 			public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
 				super.visitFieldInsn(opcode, owner, name, descriptor);
 				if (opcode == Opcodes.GETSTATIC && FIELDS.contains(owner + "." + name)) {
-					call(name.equals("ASYNC_POOL") ? "pool" : "setOrder", "(" + descriptor + ")" + descriptor);
+					call(name.endsWith("POOL") ? "pool" : "setOrder", "(" + descriptor + ")" + descriptor);
 				}
 			}
 

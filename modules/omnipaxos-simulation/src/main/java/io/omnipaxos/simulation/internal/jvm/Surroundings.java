@@ -146,6 +146,11 @@ public abstract class Surroundings {
 		return (world != null) ? world.pool() : real;
 	}
 
+	public static Executor pool(Executor real) {
+		Surroundings world = here();
+		return (world != null) ? world.pool() : real;
+	}
+
 	public static long getAndAdd(AtomicLong seeds, long step) {
 		Surroundings world = here();
 		return (world != null) ? world.threadSeed() : seeds.getAndAdd(step);
