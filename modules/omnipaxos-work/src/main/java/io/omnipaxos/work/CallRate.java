@@ -45,6 +45,7 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			throw ex;
 		}
 		finally {
+			journal.host.awaitsPermit(journal.work, false);
 			step.endWait();
 			giveBackWhenDue(run, step);
 		}
@@ -61,6 +62,7 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			return false;
 		}
 		if (!permit.isDone()) {
+			journal.host.awaitsPermit(journal.work, true);
 			CompletableFuture<?> over = CompletableFuture.anyOf(permit, journal.cancelled,
 					Objects.requireNonNullElse(current.lost, permit));
 			Participants.of(this.table.log()).expectWrites(over);

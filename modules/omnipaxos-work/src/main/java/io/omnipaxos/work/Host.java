@@ -63,6 +63,10 @@ interface Host {
 
 	Setup setup();
 
+	/** Is told whether a step waits because its method's rate is used up. */
+	default void awaitsPermit(Snapshot work, boolean waiting) {
+	}
+
 	/** Is told that the code of a step has returned, before that is stored. */
 	default void returned(Snapshot work) {
 	}

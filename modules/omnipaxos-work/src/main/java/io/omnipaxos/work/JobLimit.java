@@ -34,7 +34,10 @@ final class JobLimit {
 	/** The runs whose code has not returned, by method. */
 	private final Map<String, Set<Ticket>> calling = new HashMap<>();
 
-	/** These methods share no places, because their runs may only wait for a permit. */
+	/** The ids of the works whose runs wait for a permit. */
+	private final Set<String> withoutPermit = new HashSet<>();
+
+	/** The methods that have a rate. */
 	private final Set<String> withRate = new HashSet<>();
 
 	private @Nullable String latest;
@@ -43,16 +46,31 @@ final class JobLimit {
 
 	boolean allows(String method, int threads) {
 		Set<Ticket> calls = this.calling.get(method);
-		return calls == null || ((calls.isEmpty() || (this.withRate.contains(method) ? calls.size() : shared()) < CALLS)
+		return calls == null || ((calls.isEmpty() || takenFor(method) < CALLS)
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
-	private int shared() {
-		return this.calling.entrySet()
+	/**
+	 * A run that waits for a permit lends its place. Methods with a rate can't borrow
+	 * one, because any number of their runs could then wait, and begin together.
+	 */
+	private long takenFor(String method) {
+		boolean borrows = !this.withRate.contains(method);
+		return this.calling.values()
 			.stream()
-			.filter((calls) -> !this.withRate.contains(calls.getKey()))
-			.mapToInt((calls) -> calls.getValue().size())
-			.sum();
+			.flatMap(Set::stream)
+			.filter((run) -> !(borrows && this.withoutPermit.contains(run.id())))
+			.count();
+	}
+
+	/** Notes whether the run of a work waits for a permit of its rate. */
+	void awaitsPermit(String id, boolean waiting) {
+		if (waiting) {
+			this.withoutPermit.add(id);
+		}
+		else {
+			this.withoutPermit.remove(id);
+		}
 	}
 
 	/**

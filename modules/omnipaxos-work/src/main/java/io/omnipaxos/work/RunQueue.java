@@ -145,6 +145,15 @@ final class RunQueue {
 		return run;
 	}
 
+	void awaitsPermit(Snapshot work, boolean waiting) {
+		synchronized (this) {
+			this.jobs.awaitsPermit(work.id(), waiting);
+		}
+		if (waiting) {
+			startNext();
+		}
+	}
+
 	/** The code of a step has returned. */
 	void returned(Snapshot work) {
 		boolean counted;

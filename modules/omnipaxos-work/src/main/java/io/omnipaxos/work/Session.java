@@ -363,6 +363,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
+	public void awaitsPermit(Snapshot work, boolean waiting) {
+		this.runs.awaitsPermit(work, waiting);
+	}
+
+	@Override
 	public void returned(Snapshot work) {
 		this.runs.returned(work);
 	}

@@ -74,17 +74,20 @@ class RunQueueTests {
 	}
 
 	@Test
-	void jobsWithARateTakeNoPlacesFromOtherMethods() {
+	void aJobLendsItsPlaceOnlyWhileItWaitsForAPermit() {
 		JobLimit limit = new JobLimit();
-		for (int i = 0; i < 8; i++) {
-			assertThat(limit.allows("invoice", i)).isTrue();
+		limit.begin(new Ticket("receipt", 8, "mail", 0), new Limit("mail", 0, 0));
+		for (int i = 0; i < 7; i++) {
 			limit.begin(new Ticket("invoice " + i, i, "invoice", 0), new Limit("invoice", 0, 20));
-			assertThat(limit.allows("mail", i)).isTrue();
-			limit.begin(new Ticket("mail " + i, i, "mail", 0), new Limit("mail", 0, 0));
 		}
+		assertThat(limit.allows("mail", 1)).isFalse();
 
-		assertThat(limit.allows("invoice", 8)).isFalse();
-		assertThat(limit.allows("mail", 8)).isFalse();
+		limit.awaitsPermit("invoice 0", true);
+		assertThat(limit.allows("mail", 1)).isTrue();
+		assertThat(limit.allows("invoice", 7)).isFalse();
+
+		limit.awaitsPermit("invoice 0", false);
+		assertThat(limit.allows("mail", 1)).isFalse();
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
