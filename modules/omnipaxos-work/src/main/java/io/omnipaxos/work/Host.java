@@ -1,6 +1,7 @@
 package io.omnipaxos.work;
 
 import java.lang.reflect.Type;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -63,8 +64,13 @@ interface Host {
 
 	Setup setup();
 
-	/** Is told whether a step waits because its method's rate is used up. */
-	default void awaitsPermit(Snapshot work, boolean waiting) {
+	/** Lets another job run while a step waits for its method's rate. */
+	default void lendPlace(Snapshot work) {
+	}
+
+	/** Completes when a step that may have lent its place can begin. */
+	default CompletableFuture<Void> reclaimPlace(Snapshot work) {
+		return CompletableFuture.completedFuture(null);
 	}
 
 	/** Is told that the code of a step has returned, before that is stored. */

@@ -2,8 +2,11 @@ package io.omnipaxos.work;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -34,8 +37,11 @@ final class JobLimit {
 	/** The runs whose code has not returned, by method. */
 	private final Map<String, Set<Ticket>> calling = new HashMap<>();
 
-	/** The ids of the works whose runs wait for a permit. */
-	private final Set<String> withoutPermit = new HashSet<>();
+	/** Those of them that have given up their places to wait for a permit. */
+	private final Set<Ticket> lenders = new HashSet<>();
+
+	/** The lenders that have their permits, and wait for a place. */
+	private final Map<Ticket, CompletableFuture<Void>> reclaiming = new LinkedHashMap<>();
 
 	/** The methods that have a rate. */
 	private final Set<String> withRate = new HashSet<>();
@@ -50,27 +56,55 @@ final class JobLimit {
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
-	/**
-	 * A run that waits for a permit lends its place. Methods with a rate can't borrow
-	 * one, because any number of their runs could then wait, and begin together.
-	 */
+	/** A method with a rate borrows no place, or its whole backlog would get threads. */
 	private long takenFor(String method) {
-		boolean borrows = !this.withRate.contains(method);
-		return this.calling.values()
-			.stream()
-			.flatMap(Set::stream)
-			.filter((run) -> !(borrows && this.withoutPermit.contains(run.id())))
-			.count();
+		return this.withRate.contains(method) ? this.calling.values().stream().mapToInt(Set::size).sum() : taken();
 	}
 
-	/** Notes whether the run of a work waits for a permit of its rate. */
-	void awaitsPermit(String id, boolean waiting) {
-		if (waiting) {
-			this.withoutPermit.add(id);
-		}
-		else {
-			this.withoutPermit.remove(id);
-		}
+	/** A method never lends its last place, so long jobs of others can't stop it. */
+	private long taken() {
+		return this.calling.values()
+			.stream()
+			.filter((calls) -> !calls.isEmpty())
+			.mapToLong((calls) -> Math.max(1, withPlace(calls)))
+			.sum();
+	}
+
+	private long withPlace(Set<Ticket> calls) {
+		return calls.stream().filter((run) -> !this.lenders.contains(run)).count();
+	}
+
+	private Set<Ticket> callsOf(String method) {
+		return this.calling.getOrDefault(method, Set.of());
+	}
+
+	private Optional<Ticket> find(String method, String id) {
+		return callsOf(method).stream().filter((run) -> run.id().equals(id)).findAny();
+	}
+
+	/** Lets others use the place of a work's run, if it has one. */
+	void lend(String method, String id) {
+		find(method, id).ifPresent(this.lenders::add);
+		returnPlaces();
+	}
+
+	/** Completes when a work's run has its place again, ahead of all queued ones. */
+	CompletableFuture<Void> reclaim(String method, String id) {
+		CompletableFuture<Void> place = new CompletableFuture<>();
+		find(method, id).filter(this.lenders::contains)
+			.ifPresentOrElse((run) -> this.reclaiming.put(run, place), () -> place.complete(null));
+		returnPlaces();
+		return place;
+	}
+
+	private void returnPlaces() {
+		this.reclaiming.forEach((run, place) -> {
+			if (withPlace(callsOf(run.method())) == 0 || taken() < CALLS) {
+				this.lenders.remove(run);
+				place.complete(null);
+			}
+		});
+		this.reclaiming.keySet().retainAll(this.lenders);
 	}
 
 	/**
@@ -93,7 +127,13 @@ final class JobLimit {
 	/** Returns whether a run has counted that is now past its code. */
 	boolean end(String method, Predicate<Ticket> run) {
 		Set<Ticket> calls = this.calling.get(method);
-		return calls != null && calls.removeIf(run);
+		if (calls == null || !calls.removeIf(run)) {
+			return false;
+		}
+		this.lenders.removeIf(run);
+		this.reclaiming.keySet().removeIf(run);
+		returnPlaces();
+		return true;
 	}
 
 }

@@ -145,13 +145,15 @@ final class RunQueue {
 		return run;
 	}
 
-	void awaitsPermit(Snapshot work, boolean waiting) {
+	void lendPlace(Snapshot work) {
 		synchronized (this) {
-			this.jobs.awaitsPermit(work.id(), waiting);
+			this.jobs.lend(work.method(), work.id());
 		}
-		if (waiting) {
-			startNext();
-		}
+		startNext();
+	}
+
+	synchronized CompletableFuture<Void> reclaimPlace(Snapshot work) {
+		return this.jobs.reclaim(work.method(), work.id());
 	}
 
 	/** The code of a step has returned. */

@@ -363,8 +363,13 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
-	public void awaitsPermit(Snapshot work, boolean waiting) {
-		this.runs.awaitsPermit(work, waiting);
+	public void lendPlace(Snapshot work) {
+		this.runs.lendPlace(work);
+	}
+
+	@Override
+	public CompletableFuture<Void> reclaimPlace(Snapshot work) {
+		return this.runs.reclaimPlace(work);
 	}
 
 	@Override

@@ -74,20 +74,42 @@ class RunQueueTests {
 	}
 
 	@Test
-	void aJobLendsItsPlaceOnlyWhileItWaitsForAPermit() {
+	void aJobThatHasLentItsPlaceWaitsForTheNextFreeOne() {
+		JobLimit limit = withTwoInvoicesAndSixMails();
+		assertThat(limit.allows("mail", 6)).isFalse();
+
+		limit.lend("invoice", "0");
+		assertThat(limit.allows("mail", 6)).isTrue();
+		assertThat(limit.allows("invoice", 2)).isFalse();
+
+		limit.begin(new Ticket("8", 8, "mail", 0), new Limit("mail", 0, 0));
+		CompletableFuture<Void> place = limit.reclaim("invoice", "0");
+		assertThat(place).isNotDone();
+
+		limit.end("mail", (run) -> run.turn() == 2);
+		assertThat(place).isCompleted();
+		assertThat(limit.allows("mail", 6)).isFalse();
+	}
+
+	@Test
+	void aMethodWithARateKeepsItsLastPlace() {
+		JobLimit limit = withTwoInvoicesAndSixMails();
+		limit.lend("invoice", "0");
+		limit.lend("invoice", "1");
+		limit.begin(new Ticket("8", 8, "mail", 0), new Limit("mail", 0, 0));
+
+		assertThat(limit.allows("mail", 7)).isFalse();
+		assertThat(limit.reclaim("invoice", "0")).isCompleted();
+		assertThat(limit.reclaim("invoice", "1")).isNotDone();
+	}
+
+	private static JobLimit withTwoInvoicesAndSixMails() {
 		JobLimit limit = new JobLimit();
-		limit.begin(new Ticket("receipt", 8, "mail", 0), new Limit("mail", 0, 0));
-		for (int i = 0; i < 7; i++) {
-			limit.begin(new Ticket("invoice " + i, i, "invoice", 0), new Limit("invoice", 0, 20));
+		for (int i = 0; i < 8; i++) {
+			Limit ofJob = (i < 2) ? new Limit("invoice", 0, 20) : new Limit("mail", 0, 0);
+			limit.begin(new Ticket(String.valueOf(i), i, ofJob.method(), 0), ofJob);
 		}
-		assertThat(limit.allows("mail", 1)).isFalse();
-
-		limit.awaitsPermit("invoice 0", true);
-		assertThat(limit.allows("mail", 1)).isTrue();
-		assertThat(limit.allows("invoice", 7)).isFalse();
-
-		limit.awaitsPermit("invoice 0", false);
-		assertThat(limit.allows("mail", 1)).isFalse();
+		return limit;
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
