@@ -39,7 +39,6 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			while (!awaitPermit(journal, current, run)) {
 				journal.checkTurn(current);
 			}
-			awaitPlace(journal, current);
 		}
 		catch (RuntimeException | Error ex) {
 			step.end();
@@ -62,7 +61,6 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			return false;
 		}
 		if (!permit.isDone()) {
-			journal.host.lendPlace(journal.work);
 			CompletableFuture<?> over = CompletableFuture.anyOf(permit, journal.cancelled,
 					Objects.requireNonNullElse(current.lost, permit));
 			Participants.of(this.table.log()).expectWrites(over);
@@ -70,19 +68,6 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			over.cancel(false);
 		}
 		return permit.isDone();
-	}
-
-	private static void awaitPlace(Journal journal, Branch current) {
-		CompletableFuture<Void> place = journal.host.reclaimPlace(journal.work);
-		if (place.isDone()) {
-			return;
-		}
-		while (!place.isDone()) {
-			LockLoop.await(place, LOOK);
-			journal.checkTurn(current);
-		}
-		// Its method may have been paused meanwhile.
-		journal.confirm(current);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

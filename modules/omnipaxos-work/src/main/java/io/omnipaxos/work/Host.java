@@ -1,7 +1,6 @@
 package io.omnipaxos.work;
 
 import java.lang.reflect.Type;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -63,15 +62,6 @@ interface Host {
 	}
 
 	Setup setup();
-
-	/** Lets another job run while a step waits for its method's rate. */
-	default void lendPlace(Snapshot work) {
-	}
-
-	/** Completes when a step that may have lent its place can begin. */
-	default CompletableFuture<Void> reclaimPlace(Snapshot work) {
-		return CompletableFuture.completedFuture(null);
-	}
 
 	/** Is told that the code of a step has returned, before that is stored. */
 	default void returned(Snapshot work) {

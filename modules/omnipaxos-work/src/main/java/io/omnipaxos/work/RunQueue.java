@@ -140,20 +140,10 @@ final class RunQueue {
 		if (run != null) {
 			this.starting.add(run);
 			BeanMethod method = this.setup.methods.get(run.method());
-			this.jobs.begin(run, (method != null && method.job() != null) ? this.setup.limits.limit(method) : null);
+			this.jobs.begin(run,
+					method != null && method.job() != null && this.setup.limits.limit(method).atOnce() == 0);
 		}
 		return run;
-	}
-
-	void lendPlace(Snapshot work) {
-		synchronized (this) {
-			this.jobs.lend(work.method(), work.id());
-		}
-		startNext();
-	}
-
-	synchronized CompletableFuture<Void> reclaimPlace(Snapshot work) {
-		return this.jobs.reclaim(work.method(), work.id());
 	}
 
 	/** The code of a step has returned. */

@@ -363,16 +363,6 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
-	public void lendPlace(Snapshot work) {
-		this.runs.lendPlace(work);
-	}
-
-	@Override
-	public CompletableFuture<Void> reclaimPlace(Snapshot work) {
-		return this.runs.reclaimPlace(work);
-	}
-
-	@Override
 	public void returned(Snapshot work) {
 		this.runs.returned(work);
 	}

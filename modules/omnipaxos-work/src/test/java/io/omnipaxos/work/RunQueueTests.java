@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import io.omnipaxos.work.WorkerCommand.Limit;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.patiently;
@@ -48,10 +47,10 @@ class RunQueueTests {
 	@Test
 	void fewerJobsWaitForTheirEndsOnceAnotherMethodIsInUse() {
 		JobLimit limit = new JobLimit();
-		limit.begin(new Ticket("letter", 1, "newsletter", 0), new Limit("newsletter", 0, 0));
+		limit.begin(new Ticket("letter", 1, "newsletter", 0), true);
 		assertThat(limit.allows("newsletter", 100)).isTrue();
 
-		limit.begin(new Ticket("order", 2, "checkout", 0), null);
+		limit.begin(new Ticket("order", 2, "checkout", 0), false);
 
 		assertThat(limit.allows("newsletter", 15)).isTrue();
 		assertThat(limit.allows("newsletter", 16)).isFalse();
@@ -62,54 +61,15 @@ class RunQueueTests {
 	void methodsShareEightJobsButEachGetsOne() {
 		JobLimit limit = new JobLimit();
 		for (int i = 0; i < 8; i++) {
-			limit.begin(new Ticket("export " + i, i, "export", 0), new Limit("export", 0, 0));
+			limit.begin(new Ticket("export " + i, i, "export", 0), true);
 		}
 		assertThat(limit.allows("mail", 0)).isTrue();
 
-		limit.begin(new Ticket("receipt", 8, "mail", 0), new Limit("mail", 0, 0));
+		limit.begin(new Ticket("receipt", 8, "mail", 0), true);
 		assertThat(limit.allows("mail", 1)).isFalse();
 
 		limit.end("export", (run) -> run.turn() < 2);
 		assertThat(limit.allows("mail", 1)).isTrue();
-	}
-
-	@Test
-	void aJobThatHasLentItsPlaceWaitsForTheNextFreeOne() {
-		JobLimit limit = withTwoInvoicesAndSixMails();
-		assertThat(limit.allows("mail", 6)).isFalse();
-
-		limit.lend("invoice", "0");
-		assertThat(limit.allows("mail", 6)).isTrue();
-		assertThat(limit.allows("invoice", 2)).isFalse();
-
-		limit.begin(new Ticket("8", 8, "mail", 0), new Limit("mail", 0, 0));
-		CompletableFuture<Void> place = limit.reclaim("invoice", "0");
-		assertThat(place).isNotDone();
-
-		limit.end("mail", (run) -> run.turn() == 2);
-		assertThat(place).isCompleted();
-		assertThat(limit.allows("mail", 6)).isFalse();
-	}
-
-	@Test
-	void aMethodWithARateKeepsItsLastPlace() {
-		JobLimit limit = withTwoInvoicesAndSixMails();
-		limit.lend("invoice", "0");
-		limit.lend("invoice", "1");
-		limit.begin(new Ticket("8", 8, "mail", 0), new Limit("mail", 0, 0));
-
-		assertThat(limit.allows("mail", 7)).isFalse();
-		assertThat(limit.reclaim("invoice", "0")).isCompleted();
-		assertThat(limit.reclaim("invoice", "1")).isNotDone();
-	}
-
-	private static JobLimit withTwoInvoicesAndSixMails() {
-		JobLimit limit = new JobLimit();
-		for (int i = 0; i < 8; i++) {
-			Limit ofJob = (i < 2) ? new Limit("invoice", 0, 20) : new Limit("mail", 0, 0);
-			limit.begin(new Ticket(String.valueOf(i), i, ofJob.method(), 0), ofJob);
-		}
-		return limit;
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
