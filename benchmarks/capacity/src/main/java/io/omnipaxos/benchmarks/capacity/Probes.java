@@ -49,7 +49,7 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 		return (running() == 0 && this.shop.size() < SETTLED_BYTES) ? 1 : 0;
 	}
 
-	/** Includes those that are about to run, whose state in the table is "waiting". */
+	/** Includes the queued ones, whose state in the table is "waiting". */
 	private long running() {
 		return inspection().methods()
 			.join()

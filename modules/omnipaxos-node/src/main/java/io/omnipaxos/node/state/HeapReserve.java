@@ -98,7 +98,7 @@ final class HeapReserve {
 		}
 	}
 
-	/** The reserve itself may have filled the heap, so a scan goes on with half of it. */
+	/** The reserve itself may have filled the heap, so a scan continues with half. */
 	private boolean getsFuller() {
 		if (this.usedWhenFull == 0) {
 			this.usedWhenFull = used();
