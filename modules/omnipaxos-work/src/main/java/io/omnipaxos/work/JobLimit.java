@@ -1,9 +1,7 @@
 package io.omnipaxos.work;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -30,21 +28,39 @@ final class JobLimit {
 
 	private static final long IN_USE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	/** The runs whose code has not returned, by method. */
-	private final Map<String, Set<Ticket>> calling = new HashMap<>();
+	/** By method. */
+	private final Map<String, JobPlaces> places = new HashMap<>();
 
 	private @Nullable String latest;
 
 	private long sharedUntil = System.nanoTime();
 
 	boolean allows(String method, int threads) {
-		Set<Ticket> calls = this.calling.get(method);
-		return calls == null || ((calls.isEmpty() || total() < CALLS)
+		JobPlaces own = this.places.get(method);
+		return own == null || ((own.taken() == 0 || total() < CALLS)
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
 	private int total() {
-		return this.calling.values().stream().mapToInt(Set::size).sum();
+		return this.places.values().stream().mapToInt(JobPlaces::taken).sum();
+	}
+
+	/** Returns false if a method reaches its rate with the places that it has. */
+	boolean needsPlace(String method) {
+		JobPlaces own = this.places.get(method);
+		return own == null || own.needsAnother();
+	}
+
+	boolean waitsForPermit(String method) {
+		JobPlaces own = this.places.get(method);
+		return own != null && own.waitsForPermit();
+	}
+
+	void setWaiting(String method, String id, boolean waits) {
+		JobPlaces own = this.places.get(method);
+		if (own != null) {
+			own.setWaiting(id, waits);
+		}
 	}
 
 	/** Notes a run of any method. */
@@ -54,14 +70,14 @@ final class JobLimit {
 		}
 		this.latest = run.method();
 		if (limited) {
-			this.calling.computeIfAbsent(run.method(), (first) -> new HashSet<>()).add(run);
+			this.places.computeIfAbsent(run.method(), (first) -> new JobPlaces(System::nanoTime)).take(run);
 		}
 	}
 
 	/** Returns whether a run has counted that is now past its code. */
 	boolean end(String method, Predicate<Ticket> run) {
-		Set<Ticket> calls = this.calling.get(method);
-		return calls != null && calls.removeIf(run);
+		JobPlaces own = this.places.get(method);
+		return own != null && own.release(run);
 	}
 
 }

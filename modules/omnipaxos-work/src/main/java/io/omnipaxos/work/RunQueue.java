@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.omnipaxos.work.internal.FairQueue;
 import org.jspecify.annotations.Nullable;
@@ -136,7 +137,11 @@ final class RunQueue {
 	}
 
 	private synchronized @Nullable Ticket takeNext() {
-		Ticket run = this.queued.poll((method) -> this.leaving || this.jobs.allows(method, this.queued.taken(method)));
+		Ticket run = poll(this.jobs::needsPlace);
+		if (run == null) {
+			// A place that no method needs goes to one whose jobs may have become slower.
+			run = poll((method) -> !this.jobs.waitsForPermit(method));
+		}
 		if (run != null) {
 			this.starting.add(run);
 			BeanMethod method = this.setup.methods.get(run.method());
@@ -144,6 +149,21 @@ final class RunQueue {
 					method != null && method.job() != null && this.setup.limits.limit(method).atOnce() == 0);
 		}
 		return run;
+	}
+
+	private @Nullable Ticket poll(Predicate<String> wanted) {
+		return this.queued.poll((method) -> this.leaving
+				|| (this.jobs.allows(method, this.queued.taken(method)) && wanted.test(method)));
+	}
+
+	/** A step has to wait for a permit, or is past that point. */
+	void waitsForPermit(Snapshot work, boolean waits) {
+		synchronized (this) {
+			this.jobs.setWaiting(work.method(), work.id(), waits);
+		}
+		if (!waits) {
+			startNext();
+		}
 	}
 
 	/** The code of a step has returned. */

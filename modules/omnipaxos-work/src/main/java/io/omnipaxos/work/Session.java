@@ -363,6 +363,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
+	public void waitsForPermit(Snapshot work, boolean waits) {
+		this.runs.waitsForPermit(work, waits);
+	}
+
+	@Override
 	public void returned(Snapshot work) {
 		this.runs.returned(work);
 	}

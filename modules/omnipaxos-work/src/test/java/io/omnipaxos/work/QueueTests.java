@@ -100,6 +100,25 @@ class QueueTests {
 	}
 
 	@Test
+	@Tag("full")
+	void jobsThatAreAheadOfTheirRateLeaveThePlacesToOtherMethods() {
+		answer(this.cluster.stop(1));
+		answer(this.cluster.stop(2));
+		IntStream.range(0, 1000)
+			.mapToObj((job) -> this.work.enqueue("bill", job))
+			.toList()
+			.forEach(WorkCluster::answer);
+		IntStream.range(0, 30).forEach((second) -> this.cluster.pass(Duration.ofSeconds(1)));
+		patiently().until(() -> this.calls.size() >= 10);
+
+		IntStream.range(0, 7).forEach((job) -> answer(this.work.enqueue("export", job)));
+
+		patiently().until(() -> this.service.getQueueLength() == 7);
+		int billed = this.calls.size();
+		patiently().until(() -> this.calls.size() > billed + 5);
+	}
+
+	@Test
 	void aPauseStopsAtTheNextStepAndOutlastsANode() {
 		answer(this.work.start("begun", "send", "ann"));
 		patiently().until(this.service::hasQueuedThreads);
@@ -289,6 +308,11 @@ class QueueTests {
 		@Durable(name = "call", atOnce = 100)
 		void call(Integer number) throws InterruptedException {
 			export(number);
+		}
+
+		@Durable(name = "bill", perSecond = 3)
+		void bill(Integer number) {
+			QueueTests.this.calls.add("bill " + number);
 		}
 
 		@Durable(name = "limited", perSecond = 1)
