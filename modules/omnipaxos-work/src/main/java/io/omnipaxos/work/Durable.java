@@ -46,7 +46,7 @@ public @interface Durable {
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
 	 * zero for any number. Those that wait, or are being undone, don't count. With zero,
-	 * a job shares eight places on each node with the other such jobs.
+	 * a job shares six to eight places on each node with the other such jobs.
 	 */
 	int atOnce() default 0;
 

@@ -14,11 +14,20 @@ import org.jspecify.annotations.Nullable;
 final class JobLimit {
 
 	/**
-	 * So many are in their code. The heap and the pool of an application are made for the
-	 * threads that Spring Boot gives to {@code @Async}. A method that has none always
-	 * gets one more, because the others may take long, or wait for it.
+	 * At most so many share the node. The heap and the pool of an application are made
+	 * for the threads that Spring Boot gives to {@code @Async}. A method that has none
+	 * always gets one more, because the others may take long, or wait for it.
 	 */
-	private static final int CALLS = 8;
+	private static final int MOST_SHARED = 8;
+
+	/** Reserving more would slow every backlog for a coincidence of five methods. */
+	private static final int FEWEST_SHARED = 6;
+
+	/**
+	 * So many leave a connection of the default pool to requests. Nothing else limits the
+	 * queries that jobs make outside of transactions.
+	 */
+	private static final int WITHIN_POOL = 9;
 
 	/**
 	 * So many have a thread while other methods are in use, whose commands would
@@ -31,13 +40,20 @@ final class JobLimit {
 	/** By method. */
 	private final Map<String, JobPlaces> places = new HashMap<>();
 
+	private final int shared;
+
 	private @Nullable String latest;
 
 	private long sharedUntil = System.nanoTime();
 
+	/** Leaves room next to a backlog for one job of each other one of so many methods. */
+	JobLimit(int methods) {
+		this.shared = Math.max(FEWEST_SHARED, Math.min(MOST_SHARED, WITHIN_POOL - (methods - 1)));
+	}
+
 	boolean allows(String method, int threads) {
 		JobPlaces own = this.places.get(method);
-		return own == null || ((own.taken() == 0 || total() < CALLS)
+		return own == null || ((own.taken() == 0 || total() < this.shared)
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 

@@ -43,7 +43,7 @@ final class RunQueue {
 	 */
 	private final Set<Ticket> starting = new LinkedHashSet<>();
 
-	private final JobLimit jobs = new JobLimit();
+	private final JobLimit jobs;
 
 	/** Whether the node stops, so that further runs only give their works back. */
 	private boolean leaving;
@@ -53,6 +53,7 @@ final class RunQueue {
 	RunQueue(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
 		this.setup = setup;
 		this.queued = new FairQueue<>(setup.threads::atOnce, RESERVE);
+		this.jobs = new JobLimit((int) setup.methods.values().stream().filter(this::sharesPlaces).count());
 		this.runner = runner;
 		this.onFailure = onFailure;
 	}
@@ -145,10 +146,13 @@ final class RunQueue {
 		if (run != null) {
 			this.starting.add(run);
 			BeanMethod method = this.setup.methods.get(run.method());
-			this.jobs.begin(run,
-					method != null && method.job() != null && this.setup.limits.limit(method).atOnce() == 0);
+			this.jobs.begin(run, method != null && sharesPlaces(method));
 		}
 		return run;
+	}
+
+	private boolean sharesPlaces(BeanMethod method) {
+		return method.job() != null && this.setup.limits.limit(method).atOnce() == 0;
 	}
 
 	private @Nullable Ticket poll(Predicate<String> wanted) {
