@@ -45,8 +45,9 @@ public @interface Durable {
 
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
-	 * zero for any number. Those that wait, or are being undone, don't count. With zero,
-	 * a job shares six to eight places on each node with the other such jobs.
+	 * zero for any number. Those that wait, or are being undone, don't count. Unless it
+	 * is above eight, a job shares six to eight places on each node with the other such
+	 * jobs.
 	 */
 	int atOnce() default 0;
 

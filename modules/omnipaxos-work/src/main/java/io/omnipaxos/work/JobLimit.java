@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the jobs that a node runs of the methods without {@code atOnce}. Not
+ * Limits the jobs that a node runs of the methods without a high {@code atOnce}. Not
  * thread-safe.
  */
 final class JobLimit {
@@ -49,6 +49,11 @@ final class JobLimit {
 	/** Leaves room next to a backlog for one job of each other one of so many methods. */
 	JobLimit(int methods) {
 		this.shared = Math.max(FEWEST_SHARED, Math.min(MOST_SHARED, WITHIN_POOL - (methods - 1)));
+	}
+
+	/** A low {@code atOnce} asks for less load, so it must not add to the shared jobs. */
+	static boolean appliesTo(int atOnce) {
+		return atOnce <= MOST_SHARED;
 	}
 
 	boolean allows(String method, int threads) {

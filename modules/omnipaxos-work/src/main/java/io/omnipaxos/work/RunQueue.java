@@ -152,7 +152,7 @@ final class RunQueue {
 	}
 
 	private boolean sharesPlaces(BeanMethod method) {
-		return method.job() != null && this.setup.limits.limit(method).atOnce() == 0;
+		return method.job() != null && JobLimit.appliesTo(this.setup.limits.limit(method).atOnce());
 	}
 
 	private @Nullable Ticket poll(Predicate<String> wanted) {
