@@ -4,30 +4,33 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the jobs that a node runs of the methods without a high {@code atOnce}. Not
- * thread-safe.
+ * Limits the jobs that a node runs of the methods without a high {@code atOnce}. Each
+ * method has reserved places, because other jobs may take long, or wait for it. The
+ * methods share the rest. Not thread-safe.
  */
 final class JobLimit {
 
 	/**
-	 * At most so many share the node. The heap and the pool of an application are made
-	 * for the threads that Spring Boot gives to {@code @Async}. A method that has none
-	 * always gets one more, because the others may take long, or wait for it.
+	 * Beyond so many jobs, only reserved places are used. The heap of an application is
+	 * made for the threads that Spring Boot gives to {@code @Async}.
 	 */
-	private static final int MOST_SHARED = 8;
-
-	/** Reserving more would slow every backlog for a coincidence of five methods. */
-	private static final int FEWEST_SHARED = 6;
+	private static final int CALLS = 8;
 
 	/**
 	 * So many leave a connection of the default pool to requests. Nothing else limits the
 	 * queries that jobs make outside of transactions.
 	 */
 	private static final int WITHIN_POOL = 9;
+
+	/** Many methods rarely all run at once, so they don't get to reserve everything. */
+	private static final int FEWEST_SHARED = 4;
+
+	private static final int MOST_RESERVED = CALLS / 2;
 
 	/**
 	 * So many have a thread while other methods are in use, whose commands would
@@ -46,24 +49,28 @@ final class JobLimit {
 
 	private long sharedUntil = System.nanoTime();
 
-	/** Leaves room next to a backlog for one job of each other one of so many methods. */
-	JobLimit(int methods) {
-		this.shared = Math.max(FEWEST_SHARED, Math.min(MOST_SHARED, WITHIN_POOL - (methods - 1)));
-	}
-
-	/** A low {@code atOnce} asks for less load, so it must not add to the shared jobs. */
-	static boolean appliesTo(int atOnce) {
-		return atOnce <= MOST_SHARED;
+	/** Creates a limit from the {@code atOnce} of each method that is a job. */
+	JobLimit(Map<String, Integer> jobs) {
+		jobs.forEach((method, atOnce) -> {
+			if (atOnce <= CALLS) {
+				this.places.put(method, new JobPlaces(Math.max(1, Math.min(atOnce, MOST_RESERVED)), System::nanoTime));
+			}
+		});
+		this.shared = Math.max(FEWEST_SHARED, WITHIN_POOL - total(JobPlaces::reserved));
 	}
 
 	boolean allows(String method, int threads) {
 		JobPlaces own = this.places.get(method);
-		return own == null || ((own.taken() == 0 || total() < this.shared)
+		return own == null || ((own.taken() < own.reserved() || hasSharedPlace())
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
-	private int total() {
-		return this.places.values().stream().mapToInt(JobPlaces::taken).sum();
+	private boolean hasSharedPlace() {
+		return total(JobPlaces::shared) < this.shared && total(JobPlaces::taken) < CALLS;
+	}
+
+	private int total(ToIntFunction<JobPlaces> count) {
+		return this.places.values().stream().mapToInt(count).sum();
 	}
 
 	/** Returns false if a method reaches its rate with the places that it has. */
@@ -85,13 +92,14 @@ final class JobLimit {
 	}
 
 	/** Notes a run of any method. */
-	void begin(Ticket run, boolean limited) {
+	void begin(Ticket run) {
 		if (this.latest != null && !this.latest.equals(run.method())) {
 			this.sharedUntil = System.nanoTime() + IN_USE_NANOS;
 		}
 		this.latest = run.method();
-		if (limited) {
-			this.places.computeIfAbsent(run.method(), (first) -> new JobPlaces(System::nanoTime)).take(run);
+		JobPlaces own = this.places.get(run.method());
+		if (own != null) {
+			own.take(run);
 		}
 	}
 

@@ -22,6 +22,8 @@ final class JobPlaces {
 	/** This leaves room for jobs that take longer than the latest ones. */
 	private static final double HEADROOM = 1.25;
 
+	private final int reserved;
+
 	private final LongSupplier nanoTime;
 
 	/** The runs whose code has not returned. */
@@ -40,7 +42,8 @@ final class JobPlaces {
 
 	private int needed = Integer.MAX_VALUE;
 
-	JobPlaces(LongSupplier nanoTime) {
+	JobPlaces(int reserved, LongSupplier nanoTime) {
+		this.reserved = reserved;
 		this.nanoTime = nanoTime;
 		this.windowStart = nanoTime.getAsLong();
 		this.measuredAt = this.windowStart;
@@ -48,6 +51,15 @@ final class JobPlaces {
 
 	int taken() {
 		return this.runs.size();
+	}
+
+	int reserved() {
+		return this.reserved;
+	}
+
+	/** Returns how many it has taken beyond the reserved ones. */
+	int shared() {
+		return Math.max(0, taken() - this.reserved);
 	}
 
 	boolean needsAnother() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.work.internal.FairQueue;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,10 @@ final class RunQueue {
 	RunQueue(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
 		this.setup = setup;
 		this.queued = new FairQueue<>(setup.threads::atOnce, RESERVE);
-		this.jobs = new JobLimit((int) setup.methods.values().stream().filter(this::sharesPlaces).count());
+		this.jobs = new JobLimit(setup.methods.values()
+			.stream()
+			.filter((method) -> method.job() != null)
+			.collect(Collectors.toMap(BeanMethod::name, (method) -> setup.limits.limit(method).atOnce())));
 		this.runner = runner;
 		this.onFailure = onFailure;
 	}
@@ -145,14 +149,9 @@ final class RunQueue {
 		}
 		if (run != null) {
 			this.starting.add(run);
-			BeanMethod method = this.setup.methods.get(run.method());
-			this.jobs.begin(run, method != null && sharesPlaces(method));
+			this.jobs.begin(run);
 		}
 		return run;
-	}
-
-	private boolean sharesPlaces(BeanMethod method) {
-		return method.job() != null && JobLimit.appliesTo(this.setup.limits.limit(method).atOnce());
 	}
 
 	private @Nullable Ticket poll(Predicate<String> wanted) {

@@ -11,7 +11,7 @@ class JobPlacesTests {
 
 	private long seconds;
 
-	private final JobPlaces places = new JobPlaces(() -> TimeUnit.SECONDS.toNanos(this.seconds));
+	private final JobPlaces places = new JobPlaces(1, () -> TimeUnit.SECONDS.toNanos(this.seconds));
 
 	@Test
 	void aMethodBelowItsRateNeedsEveryPlace() {

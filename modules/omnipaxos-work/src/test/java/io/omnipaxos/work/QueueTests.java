@@ -73,27 +73,27 @@ class QueueTests {
 
 	@Test
 	@Tag("full")
-	void aNodeRunsSevenJobsOfOneOfThreeMethodsAndTheirAgeOutlastsIt() {
-		for (int job = 0; job < 27; job++) {
+	void aNodeLimitsTheJobsOfAMethodAndTheirAgeOutlastsIt() {
+		for (int job = 0; job < 21; job++) {
 			answer(this.work.enqueue("export", job));
 		}
 		patiently().untilAsserted(
-				() -> assertThat(row("export")).returns(21, MethodRow::running).returns(6, MethodRow::queued));
-		assertThat(this.service.getQueueLength()).isEqualTo(21);
+				() -> assertThat(row("export")).returns(15, MethodRow::running).returns(6, MethodRow::queued));
+		assertThat(this.service.getQueueLength()).isEqualTo(15);
 		for (int job = 0; job < 30; job++) {
 			answer(this.work.enqueue("call", job));
 		}
-		patiently().until(() -> this.service.getQueueLength() == 51);
+		patiently().until(() -> this.service.getQueueLength() == 45);
 
 		List<CompletableFuture<Void>> stops = IntStream.range(0, 3).mapToObj(this.cluster::stop).toList();
 		patiently().until(() -> this.cluster.look((table) -> table.unassigned().size() == 6));
 		IntStream.range(0, 9).forEach((job) -> answer(this.work.enqueue("export", job)));
 		this.cluster.pass(Duration.ofMinutes(6));
-		this.service.release(51);
+		this.service.release(45);
 		stops.forEach(WorkCluster::answer);
 		this.cluster.startAgain(0);
 
-		patiently().until(() -> row("export").queued() == 8);
+		patiently().until(() -> row("export").queued() == 10);
 		assertThat(row("export").queuedMillis()).isGreaterThanOrEqualTo(Duration.ofMinutes(6).toMillis());
 		this.service.release(15);
 		patiently().until(() -> answer(this.work.count()).get(State.RUNNING) == 0);
@@ -111,16 +111,16 @@ class QueueTests {
 		IntStream.range(0, 30).forEach((second) -> this.cluster.pass(Duration.ofSeconds(1)));
 		patiently().until(() -> this.calls.size() >= 10);
 
-		IntStream.range(0, 6).forEach((job) -> answer(this.work.enqueue("export", job)));
+		IntStream.range(0, 5).forEach((job) -> answer(this.work.enqueue("export", job)));
 
-		patiently().until(() -> this.service.getQueueLength() == 6);
+		patiently().until(() -> this.service.getQueueLength() == 5);
 		int billed = this.calls.size();
 		patiently().until(() -> this.calls.size() > billed + 5);
 	}
 
 	@Test
 	@Tag("full")
-	void jobsWithALowLimitTakeSharedPlaces() {
+	void jobsWithALowLimitCountAmongTheEight() {
 		answer(this.cluster.stop(1));
 		answer(this.cluster.stop(2));
 		IntStream.range(0, 4).forEach((job) -> answer(this.work.enqueue("print", job)));
@@ -129,7 +129,7 @@ class QueueTests {
 		IntStream.range(0, 8).forEach((job) -> answer(this.work.enqueue("export", job)));
 
 		patiently().untilAsserted(
-				() -> assertThat(row("export")).returns(3, MethodRow::running).returns(5, MethodRow::queued));
+				() -> assertThat(row("export")).returns(4, MethodRow::running).returns(4, MethodRow::queued));
 	}
 
 	@Test

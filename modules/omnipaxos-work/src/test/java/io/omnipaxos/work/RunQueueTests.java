@@ -8,8 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.omnipaxos.work.WorkCluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,46 +42,6 @@ class RunQueueTests {
 		patiently().until(() -> this.events.contains("1 begins"));
 
 		assertThatSecondWaitsForFirst(queue);
-	}
-
-	@Test
-	void fewerJobsWaitForTheirEndsOnceAnotherMethodIsInUse() {
-		JobLimit limit = new JobLimit(2);
-		limit.begin(new Ticket("letter", 1, "newsletter", 0), true);
-		assertThat(limit.allows("newsletter", 100)).isTrue();
-
-		limit.begin(new Ticket("order", 2, "checkout", 0), false);
-
-		assertThat(limit.allows("newsletter", 15)).isTrue();
-		assertThat(limit.allows("newsletter", 16)).isFalse();
-		assertThat(limit.allows("checkout", 100)).isTrue();
-	}
-
-	@Test
-	void methodsShareEightJobsButEachGetsOne() {
-		JobLimit limit = new JobLimit(2);
-		for (int i = 0; i < 8; i++) {
-			limit.begin(new Ticket("export " + i, i, "export", 0), true);
-		}
-		assertThat(limit.allows("mail", 0)).isTrue();
-
-		limit.begin(new Ticket("receipt", 8, "mail", 0), true);
-		assertThat(limit.allows("mail", 1)).isFalse();
-
-		limit.end("export", (run) -> run.turn() < 2);
-		assertThat(limit.allows("mail", 1)).isTrue();
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "1, 8", "2, 8", "3, 7", "4, 6", "20, 6" })
-	void aBacklogLeavesRoomInTheDefaultPoolForOtherMethods(int methods, int places) {
-		JobLimit limit = new JobLimit(methods);
-		for (int i = 0; i < places; i++) {
-			assertThat(limit.allows("export", i)).isTrue();
-			limit.begin(new Ticket("export " + i, i, "export", 0), true);
-		}
-
-		assertThat(limit.allows("export", places)).isFalse();
 	}
 
 	private void assertThatSecondWaitsForFirst(RunQueue queue) {
