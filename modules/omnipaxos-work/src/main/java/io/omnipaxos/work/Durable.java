@@ -46,8 +46,8 @@ public @interface Durable {
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
 	 * zero for any number. Those that wait, or are being undone, don't count. Unless it
-	 * is above eight, a job shares six to eight places on each node with the other such
-	 * jobs.
+	 * is above eight, a job shares about eight places on each node with the other such
+	 * jobs, of which this reserves up to four.
 	 */
 	int atOnce() default 0;
 
