@@ -1,12 +1,16 @@
 package io.omnipaxos.work;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Limits the jobs that a node runs of the methods without a high {@code atOnce}. Each
@@ -14,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * methods share the rest. Not thread-safe.
  */
 final class JobLimit {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobLimit.class);
 
 	/**
 	 * Beyond so many jobs, only reserved places are used. The heap of an application is
@@ -43,6 +49,8 @@ final class JobLimit {
 	/** By method. */
 	private final Map<String, JobPlaces> places = new HashMap<>();
 
+	private final Set<String> explained = new HashSet<>();
+
 	private final int shared;
 
 	private @Nullable String latest;
@@ -61,12 +69,33 @@ final class JobLimit {
 
 	boolean allows(String method, int threads) {
 		JobPlaces own = this.places.get(method);
-		return own == null || ((own.taken() < own.reserved() || hasSharedPlace())
+		return own == null || ((own.taken() < own.reserved() || hasSharedPlace(own.taken()))
 				&& (threads < RUNS_AMONG_OTHERS || System.nanoTime() - this.sharedUntil >= 0));
 	}
 
-	private boolean hasSharedPlace() {
-		return total(JobPlaces::shared) < this.shared && total(JobPlaces::taken) < CALLS;
+	private boolean hasSharedPlace(int taken) {
+		return total((one) -> Math.max(0, one.claimed(taken) - one.reserved())) < this.shared
+				&& total((one) -> one.claimed(taken)) < CALLS;
+	}
+
+	/**
+	 * Returns how many runs of a method count, which is not a job that stores its end.
+	 */
+	int load(String method, int threads) {
+		JobPlaces own = this.places.get(method);
+		return (own != null) ? own.taken() : threads;
+	}
+
+	/** Says once for each method that its jobs wait for this limit. */
+	void explainQueue(String method) {
+		JobPlaces own = this.places.get(method);
+		if (own != null && !own.waitsForPermit() && own.needsAnother() && !allows(method, 0)
+				&& this.explained.add(method)) {
+			logger.info(
+					"Jobs of '{}' are queued, because this instance now runs only {} of them at a time. "
+							+ "If your heap and your connection pool allow more, set its atOnce above {}",
+					method, own.taken(), CALLS);
+		}
 	}
 
 	private int total(ToIntFunction<JobPlaces> count) {

@@ -16,8 +16,8 @@ final class JobPlaces {
 	/** Permits return in bursts, so a shorter time would not show the mean. */
 	private static final long WINDOW_NANOS = Permits.KEPT.multipliedBy(2).toNanos();
 
-	/** A method has reached its rate if so many of its jobs wait on average. */
-	private static final double WAITING_AT_RATE = 0.1;
+	/** A lower mean number of jobs counts as none. */
+	private static final double NEGLIGIBLE = 0.1;
 
 	/** This leaves room for jobs that take longer than the latest ones. */
 	private static final double HEADROOM = 1.25;
@@ -40,6 +40,8 @@ final class JobPlaces {
 
 	private double waitedNanos;
 
+	private int used;
+
 	private int needed = Integer.MAX_VALUE;
 
 	JobPlaces(int reserved, LongSupplier nanoTime) {
@@ -57,9 +59,14 @@ final class JobPlaces {
 		return this.reserved;
 	}
 
-	/** Returns how many it has taken beyond the reserved ones. */
-	int shared() {
-		return Math.max(0, taken() - this.reserved);
+	/**
+	 * Returns how many places another method has to leave to it. Those that it has lately
+	 * used count too, or long jobs would take them between two of its bursts.
+	 * @param ofOther how many the other one has. It never has to settle for fewer
+	 */
+	int claimed(int ofOther) {
+		measure();
+		return Math.max(taken(), Math.min(this.used, ofOther));
 	}
 
 	boolean needsAnother() {
@@ -100,8 +107,9 @@ final class JobPlaces {
 		this.waitedNanos += elapsed * this.waiting.size();
 		long window = now - this.windowStart;
 		if (window >= WINDOW_NANOS) {
-			boolean atRate = this.waitedNanos / window >= WAITING_AT_RATE;
+			boolean atRate = this.waitedNanos / window >= NEGLIGIBLE;
 			this.needed = atRate ? (int) Math.ceil(HEADROOM * this.busyNanos / window) : Integer.MAX_VALUE;
+			this.used = (int) Math.ceil(this.busyNanos / window - NEGLIGIBLE);
 			this.windowStart = now;
 			this.busyNanos = 0;
 			this.waitedNanos = 0;

@@ -155,8 +155,19 @@ final class RunQueue {
 	}
 
 	private @Nullable Ticket poll(Predicate<String> wanted) {
-		return this.queued.poll((method) -> this.leaving
-				|| (this.jobs.allows(method, this.queued.taken(method)) && wanted.test(method)));
+		return this.queued.poll(
+				(method) -> this.leaving
+						|| (this.jobs.allows(method, this.queued.taken(method)) && wanted.test(method)),
+				(method) -> this.jobs.load(method, this.queued.taken(method)));
+	}
+
+	/** Hands out a place whose claim has expired, of which no event tells. */
+	void tick() {
+		if (!startNext()) {
+			synchronized (this) {
+				this.queued.first(1).forEach((run) -> this.jobs.explainQueue(run.method()));
+			}
+		}
 	}
 
 	/** A step has to wait for a permit, or is past that point. */

@@ -66,6 +66,7 @@ final class Upkeep {
 		if (!this.last.isDone()) {
 			return;
 		}
+		this.runs.tick();
 		List<CompletableFuture<?>> tasks = new ArrayList<>();
 		tasks.add(noticeCancellations());
 		tasks.add(share());

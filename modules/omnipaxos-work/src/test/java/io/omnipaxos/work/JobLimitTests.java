@@ -55,6 +55,17 @@ class JobLimitTests {
 		assertThat(begin(limit, "mail", atOnce)).isEqualTo(mails);
 	}
 
+	@Test
+	void jobsThatOnlyStoreTheirEndsAreNoLoad() {
+		JobLimit limit = new JobLimit(Map.of("mail", 0));
+		begin(limit, "mail", 3);
+
+		limit.end("mail", (run) -> run.turn() == 0);
+
+		assertThat(limit.load("mail", 3)).isEqualTo(2);
+		assertThat(limit.load("checkout", 3)).isEqualTo(3);
+	}
+
 	/** Returns how many of the jobs get a place. */
 	private static int begin(JobLimit limit, String method, int jobs) {
 		int begun = 0;

@@ -50,6 +50,17 @@ class JobPlacesTests {
 		assertThat(fill()).isEqualTo(8);
 	}
 
+	@Test
+	void aMethodClaimsWhatItHasLatelyUsedUpToAnEqualShare() {
+		runForTwoSeconds(3, 0);
+		assertThat(this.places.claimed(5)).isEqualTo(3);
+		assertThat(this.places.claimed(2)).isEqualTo(2);
+
+		this.seconds += 2;
+
+		assertThat(this.places.claimed(5)).isZero();
+	}
+
 	private void runForTwoSeconds(int busy, int waiting) {
 		for (int job = 0; job < busy + waiting; job++) {
 			this.places.setWaiting(take(), job < waiting);

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -65,12 +66,20 @@ public final class FairQueue<T> {
 	 * @param allowed tells which methods may have another place
 	 */
 	public @Nullable T poll(Predicate<String> allowed) {
+		return poll(allowed, this::taken);
+	}
+
+	/**
+	 * Does the same, but prefers the method that has the fewest of something else.
+	 */
+	public @Nullable T poll(Predicate<String> allowed, ToIntFunction<String> load) {
+		boolean full = free() <= 0;
 		String method = this.queues.keySet()
 			.stream()
-			.filter(allowed)
-			.min(Comparator.comparingInt(this::taken))
+			.filter((one) -> (!full || taken(one) < this.reserve) && allowed.test(one))
+			.min(Comparator.comparingInt(load))
 			.orElse(null);
-		if (method == null || (this.total >= this.places.getAsInt() && taken(method) >= this.reserve)) {
+		if (method == null) {
 			return null;
 		}
 		Set<T> queue = Objects.requireNonNull(this.queues.remove(method));
