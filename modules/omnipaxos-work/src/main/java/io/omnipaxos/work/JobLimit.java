@@ -36,6 +36,12 @@ final class JobLimit {
 	/** Many methods rarely all run at once, so they don't get to reserve everything. */
 	private static final int FEWEST_SHARED = 4;
 
+	/**
+	 * Each of two busy methods gets at least so many. If the long jobs of one came first,
+	 * the other borrows the places of idle methods.
+	 */
+	private static final int EQUAL_SHARE = 1 + FEWEST_SHARED / 2;
+
 	private static final int MOST_RESERVED = CALLS / 2;
 
 	/**
@@ -74,8 +80,8 @@ final class JobLimit {
 	}
 
 	private boolean hasSharedPlace(int taken) {
-		return total((one) -> Math.max(0, one.claimed(taken) - one.reserved())) < this.shared
-				&& total((one) -> one.claimed(taken)) < CALLS;
+		return total((one) -> one.claimed(taken)) < CALLS && (taken < EQUAL_SHARE
+				|| total((one) -> Math.max(0, one.claimed(taken) - one.reserved())) < this.shared);
 	}
 
 	/**

@@ -66,6 +66,15 @@ class JobLimitTests {
 		assertThat(limit.load("checkout", 3)).isEqualTo(3);
 	}
 
+	@Test
+	void aMethodBehindLongJobsBorrowsThePlacesOfIdleMethods() {
+		JobLimit limit = new JobLimit(Map.of("export", 0, "mail", 0, "print", 0, "bill", 0, "index", 0));
+		assertThat(begin(limit, "export", 100)).isEqualTo(5);
+
+		assertThat(begin(limit, "mail", 100)).isEqualTo(3);
+		assertThat(begin(limit, "print", 100)).isOne();
+	}
+
 	/** Returns how many of the jobs get a place. */
 	private static int begin(JobLimit limit, String method, int jobs) {
 		int begun = 0;
