@@ -99,8 +99,9 @@ final class JobLimit {
 				&& this.explained.add(method)) {
 			logger.info(
 					"Jobs of '{}' are queued, because this instance now runs only {} of them at a time. "
-							+ "If your heap and your connection pool allow more, set its atOnce above {}",
-					method, own.taken(), CALLS);
+							+ "An atOnce of {} reserves that many places. For more, set it above {}, "
+							+ "if your heap and your connection pool allow that",
+					method, own.taken(), MOST_RESERVED, CALLS);
 		}
 	}
 
