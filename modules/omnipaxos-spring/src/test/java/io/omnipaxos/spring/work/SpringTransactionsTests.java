@@ -24,9 +24,7 @@ import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
-import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
-import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus;
@@ -47,8 +45,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.transaction.annotation.Isolation;
-import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -102,7 +98,7 @@ class SpringTransactionsTests {
 		this.context.registerBean(DurableMethods.class, () -> new DurableMethods(this.context.getBeanFactory(),
 				this.context.getBeanProvider(WorkRunner.class)));
 		this.context.register(Transactions.class);
-		this.context.registerBean(Rooms.class, () -> new Rooms(this.jdbc));
+		this.context.registerBean(Stays.Rooms.class, () -> new Stays.Rooms(this.jdbc));
 		this.context.registerBean(Stays.class);
 		this.node.start();
 		this.context.refresh();
@@ -142,6 +138,11 @@ class SpringTransactionsTests {
 	@Test
 	@Tag("faults")
 	void aFullHeapRollsATransactionBackButKeepsAStartThatWasAccepted() {
+		// Until the relay has read the table, no start is left to it, even without room.
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(this.context.getBean(DurableMethods.class))
+				.extracting("transactions.tables.relayPlace")
+				.isNotNull());
 		Room room = Room.of(this.node.log(WorkRunner.log()));
 		this.transactions.executeWithoutResult((status) -> {
 			get(this.work.start("accepted", Orders::fulfil, "book"));
@@ -448,51 +449,6 @@ class SpringTransactionsTests {
 
 	@EnableTransactionManagement
 	static class Transactions {
-
-	}
-
-	static class Rooms {
-
-		private final JdbcTemplate jdbc;
-
-		Rooms(JdbcTemplate jdbc) {
-			this.jdbc = jdbc;
-		}
-
-		@Transactional
-		Integer book(String guest) {
-			this.jdbc.update("INSERT INTO booking VALUES (?)", guest);
-			return this.jdbc.execute(Connection::getTransactionIsolation);
-		}
-
-		@Transactional(isolation = Isolation.SERIALIZABLE)
-		Integer checkStrictly() {
-			return this.jdbc.execute(Connection::getTransactionIsolation);
-		}
-
-	}
-
-	record Stays(Rooms rooms) {
-
-		@Durable
-		Integer book(String how, Steps steps) {
-			if (how.equals("set")) {
-				return steps.inTransaction(Connection.TRANSACTION_SERIALIZABLE)
-					.run("book", Integer.class, (key) -> this.rooms.book(how));
-			}
-			return steps.inTransaction().attempts(1).run("book", Integer.class, (key) -> {
-				this.rooms.book(how);
-				try {
-					return this.rooms.checkStrictly();
-				}
-				catch (RuntimeException ex) {
-					if (how.endsWith("caught")) {
-						return 0;
-					}
-					throw ex;
-				}
-			});
-		}
 
 	}
 
