@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -30,6 +31,11 @@ public final class Tables {
 	 * each conflict. The tables of shared logs are created under the same lock.
 	 */
 	private static final String IN_TURN = "SELECT pg_advisory_xact_lock(-7001)";
+
+	/** MySQL reports a deadlock to some of the instances that create a table together. */
+	private static final int MYSQL_DEADLOCK = 1213;
+
+	private static final int ATTEMPTS = 5;
 
 	private final GuardedTransactions transactions;
 
@@ -160,6 +166,21 @@ public final class Tables {
 
 	/** Changes the schema, and returns the refusal, if any. */
 	private @Nullable DataAccessException change(Function<Server, String> change) {
+		for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
+			try {
+				return changeOnce(change);
+			}
+			catch (ConcurrencyFailureException ex) {
+				if (!(ex.getCause() instanceof SQLException sql) || sql.getErrorCode() != MYSQL_DEADLOCK) {
+					throw ex;
+				}
+				logger.debug("Another instance may be changing the schema, too", ex);
+			}
+		}
+		return changeOnce(change);
+	}
+
+	private @Nullable DataAccessException changeOnce(Function<Server, String> change) {
 		try {
 			String done = this.transactions.run((status) -> {
 				if (this.transactions.isPostgreSql()) {
