@@ -45,9 +45,9 @@ public @interface Durable {
 
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
-	 * zero for any number. Those that wait, or are being undone, don't count. Unless it
-	 * is above eight, a job shares about eight places on each node with the other such
-	 * jobs, of which this reserves up to four.
+	 * zero for any number. Those that wait, or are being undone, don't count. Jobs with a
+	 * value of at most eight share about eight places on each node. The value reserves
+	 * that many places for the method, but at least one and at most four.
 	 */
 	int atOnce() default 0;
 

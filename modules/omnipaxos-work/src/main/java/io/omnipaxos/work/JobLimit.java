@@ -37,8 +37,8 @@ final class JobLimit {
 	private static final int FEWEST_SHARED = 4;
 
 	/**
-	 * Each of two busy methods gets at least so many. If the long jobs of one came first,
-	 * the other borrows the places of idle methods.
+	 * If long jobs have taken the shared places, another method borrows those of idle
+	 * methods until it has so many.
 	 */
 	private static final int EQUAL_SHARE = 1 + FEWEST_SHARED / 2;
 
@@ -85,7 +85,8 @@ final class JobLimit {
 	}
 
 	/**
-	 * Returns how many runs of a method count, which is not a job that stores its end.
+	 * Returns how many runs of a method count when methods take turns. A job that only
+	 * stores its result does not count.
 	 */
 	int load(String method, int threads) {
 		JobPlaces own = this.places.get(method);

@@ -70,7 +70,7 @@ public final class FairQueue<T> {
 	}
 
 	/**
-	 * Does the same, but prefers the method that has the fewest of something else.
+	 * Like {@link #poll(Predicate)}, but prefers the method with the lowest load.
 	 */
 	public @Nullable T poll(Predicate<String> allowed, ToIntFunction<String> load) {
 		boolean full = free() <= 0;
