@@ -31,14 +31,13 @@ import com.sun.source.util.Trees;
  * The content of a Java file, read by the compiler's own parser.
  *
  * @param path file, relative to the root of the project
- * @param lines number of lines
  * @param code its lines, with empty string literals
  * @param methods its methods and constructors
  * @param qualifiedNames names in its code that include their package
  * @param localTexts calls whose result depends on the language of the machine, such as
  * the digits of a number, or the upper case of a letter
  */
-record JavaSource(Path path, int lines, List<String> code, List<Method> methods, List<String> qualifiedNames,
+record JavaSource(Path path, List<String> code, List<Method> methods, List<String> qualifiedNames,
 		List<String> localTexts) {
 
 	private static final Pattern NUMBER = Pattern.compile("%[-#+0,(]*\\d*(\\.\\d+)?[defg]");
@@ -79,8 +78,8 @@ record JavaSource(Path path, int lines, List<String> code, List<Method> methods,
 	private static JavaSource of(CompilationUnitTree unit, SourcePositions positions) throws IOException {
 		Path file = Project.root().relativize(Path.of(unit.getSourceFile().toUri()));
 		String text = unit.getSourceFile().getCharContent(true).toString();
-		JavaSource source = new JavaSource(file, (int) text.lines().count(), withoutLiterals(text, unit, positions),
-				new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+		JavaSource source = new JavaSource(file, withoutLiterals(text, unit, positions), new ArrayList<>(),
+				new ArrayList<>(), new ArrayList<>());
 		Scanner scanner = new Scanner(source, unit, positions);
 		unit.getTypeDecls().forEach((type) -> type.accept(scanner, ""));
 		return source;

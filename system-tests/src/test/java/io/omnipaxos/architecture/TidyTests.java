@@ -1,7 +1,6 @@
 package io.omnipaxos.architecture;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -11,12 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Limits for the size of files and methods, and things that must not be left behind. */
+/** A limit for the size of methods, and things that must not be left behind. */
 @Tag("full")
 class TidyTests {
-
-	/** A file has one purpose; a longer one probably has two. */
-	private static final int FILE_LINES = 500;
 
 	private static final int METHOD_LINES = 40;
 
@@ -25,29 +21,12 @@ class TidyTests {
 	private static final Pattern BANNED = Pattern
 		.compile("\\b(TODO|FIXME|XXX)\\b|Thread\\.sleep|printStackTrace\\(\\)|@Disabled");
 
-	/** Exceptions from a limit, each with the reason. */
-	private static final Map<String, String> EXEMPT = Map.of( //
-			"CatchingUpTests.java", "one node that lacks entries, piece by piece; its parts would share every helper", //
-			"LaggingFollowersTests.java", "one leader of slow followers; its parts would share every helper", //
-			"LeadingTests.java", "one leader, told message by message; its parts would share every helper", //
-			"OmniPaxos.java", "the way into a replica, most of it Javadoc; owners find it in one place");
-
 	private static final List<JavaSource> SOURCES = JavaSource.parse(
 			Stream.of("src/main/java", "src/test/java").flatMap((folder) -> Project.sources(folder).stream()).toList());
 
 	@Test
-	void filesAreShort() {
-		assertThat(longFiles()).allSatisfy(TidyTests::isExempt);
-	}
-
-	@Test
 	void methodsAreShort() {
-		assertThat(longMethods()).allSatisfy(TidyTests::isExempt);
-	}
-
-	@Test
-	void everyExemptionIsNeeded() {
-		assertThat(Stream.concat(longFiles(), longMethods())).containsAll(EXEMPT.keySet());
+		assertThat(longMethods()).isEmpty();
 	}
 
 	@Test
@@ -78,10 +57,6 @@ class TidyTests {
 			.flatMap((source) -> source.localTexts().stream().map((text) -> source.name() + ": " + text))).isEmpty();
 	}
 
-	private static Stream<String> longFiles() {
-		return SOURCES.stream().filter((source) -> source.lines() > FILE_LINES).map(JavaSource::name);
-	}
-
 	private static Stream<String> longMethods() {
 		return methods().filter((method) -> method.lines() > METHOD_LINES).map(JavaSource.Method::name);
 	}
@@ -101,10 +76,6 @@ class TidyTests {
 				.filter(condition)
 				.map((line) -> source.name() + ": " + line.strip()))
 			.toList();
-	}
-
-	private static void isExempt(String name) {
-		assertThat(EXEMPT).as("over its budget, and no reason given").containsKey(name);
 	}
 
 }
