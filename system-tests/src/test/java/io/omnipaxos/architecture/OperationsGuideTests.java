@@ -36,8 +36,8 @@ class OperationsGuideTests {
 	private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
 
 	private final String guide = Stream
-		.of("operate/actuator", "operate/alerts", "operate/troubleshooting", "operate/upgrading", "advanced/members",
-				"advanced/lost-majority", "advanced/storages", "reference/metrics")
+		.of("operate/actuator", "operate/alerts", "operate/troubleshooting", "operate/upgrading", "log/members",
+				"log/lost-disk", "log/storages", "reference/metrics")
 		.map((page) -> read(Project.root().resolve("docs/%s.md".formatted(page))))
 		.collect(Collectors.joining());
 

@@ -11,8 +11,7 @@ public final class LogDivergedException extends IllegalStateException {
 	private static final long serialVersionUID = 1L;
 
 	private static final String ADVICE = "Restart this node, with an empty storage if it has a disk: it then fetches the"
-			+ " continued log. With fixed node IDs, add it again if it should vote. See"
-			+ " docs/advanced/lost-majority.md";
+			+ " continued log. With fixed node IDs, add it again if it should vote. See" + " docs/log/lost-disk.md";
 
 	/**
 	 * Creates the exception.
@@ -48,7 +47,7 @@ public final class LogDivergedException extends IllegalStateException {
 						+ " voted with an older copy of its storage")
 					.formatted(diverged),
 				"This node may have the only copy of these writes, so it has stopped all logs. Keep its storage, and"
-						+ " see docs/advanced/storages.md");
+						+ " see docs/log/lost-disk.md");
 	}
 
 }

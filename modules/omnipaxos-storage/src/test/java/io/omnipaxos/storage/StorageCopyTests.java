@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Copies of a node's data, as described in {@code docs/advanced/storages.md}. */
+/** Copies of a node's data, as described in {@code docs/log/storages.md}. */
 @Tag("full")
 class StorageCopyTests {
 

@@ -103,8 +103,8 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 
 	private WebEndpointResponse<ConfigurationEnding> continueAlone(String who) {
 		logger.warn("{} asked this node to continue without the other voters. That loses what only they have. Steps and"
-				+ " effects may repeat, and projections may repeat or skip events. See"
-				+ " docs/advanced/lost-majority.md", who);
+				+ " effects may repeat, and projections may repeat or skip events. See" + " docs/log/lost-disk.md",
+				who);
 		return ConfigurationEnds
 			.answer(this.node.continueAlone().orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
 	}

@@ -26,7 +26,7 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			'omnipaxos.cluster.configuration-id', or their values in the file of 'omnipaxos.config-file', to those \
 			of the log.
 			To add or replace nodes, start the new ones with the same settings, and add them with a request: see \
-			'Replacing a node' in docs/advanced/members.md.
+			'Replacing a node' in docs/log/members.md.
 			The storage contains %s. Only if no node needs that, as after a trial, start with an empty storage \
 			instead.""";
 
@@ -37,7 +37,7 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 
 	private static final String USE_THEM = """
 			To use these logs, %s.
-			To move them to another storage, see 'Another storage for a node' in docs/advanced/storages.md. For another \
+			To move them to another storage, see 'Another storage for a node' in docs/log/storages.md. For another \
 			mode, see docs/advanced/moving.md.
 			To start without them, set 'omnipaxos.storage.given-up' to '%s'.""";
 

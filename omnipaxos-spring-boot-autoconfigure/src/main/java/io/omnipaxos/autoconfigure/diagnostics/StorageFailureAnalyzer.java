@@ -28,7 +28,7 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 			'spring.datasource.generate-unique-name=true', or close that application with @DirtiesContext.
 			Nodes with fixed IDs each need their own directory or H2 file, such as ./data/node-${omnipaxos.server.pid}.
 			If the disk is full, free some space. If data is damaged or missing, restore what is missing, or treat \
-			the storage as lost: see 'When a storage is lost' in docs/advanced/storages.md.""";
+			the storage as lost: see 'When a storage is lost' in docs/log/lost-disk.md.""";
 
 	private static final String START_ELSEWHERE = """
 			Start the application in a directory to which it may write: it keeps its log in 'data/omnipaxos' there. \

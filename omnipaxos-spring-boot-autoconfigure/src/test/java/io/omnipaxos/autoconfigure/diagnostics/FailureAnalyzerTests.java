@@ -174,7 +174,7 @@ class FailureAnalyzerTests {
 		assertThat(output).contains("APPLICATION FAILED TO START",
 				"configured for configuration 1 of {1, 2, 3}, but its log belongs to configuration 1 of {1}",
 				"decided entries could be lost", "'omnipaxos.cluster.nodes', 'omnipaxos.cluster.flexible-quorum'",
-				"'omnipaxos.cluster.configuration-id'", "docs/advanced/members.md", "with 1 entry.");
+				"'omnipaxos.cluster.configuration-id'", "docs/log/members.md", "with 1 entry.");
 		appendOne(alone);
 	}
 

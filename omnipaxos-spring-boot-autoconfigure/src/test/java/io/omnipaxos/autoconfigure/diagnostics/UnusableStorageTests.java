@@ -45,7 +45,7 @@ class UnusableStorageTests {
 		byte[] damaged = Files.readAllBytes(file);
 		Arrays.fill(damaged, (byte) 7);
 		Files.write(file, damaged);
-		assertIsExplained(output, database(this.directory), "corrupted", "docs/advanced/storages.md");
+		assertIsExplained(output, database(this.directory), "corrupted", "docs/log/lost-disk.md");
 		assertThat(output).doesNotContain("recovery tool");
 	}
 

@@ -1,6 +1,6 @@
 /**
- * The application that docs/advanced/log.md builds step by step. Contains the quoted
- * code, and runs it.
+ * The application that docs/log/log.md builds step by step. Contains the quoted code, and
+ * runs it.
  */
 @NullMarked
 package io.omnipaxos.sample.tutorial;

@@ -14,7 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * A log continues with other nodes, and keeps all decided entries, whatever storages they
- * have or have lost. See docs/advanced/members.md, "Replacing a node".
+ * have or have lost. See docs/log/members.md, "Replacing a node".
  */
 @Tag("faults")
 class NextConfigurationIT {

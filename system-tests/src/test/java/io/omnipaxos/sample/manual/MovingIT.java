@@ -40,7 +40,7 @@ class MovingIT {
 
 	private static final String MOVING = "docs/advanced/moving.md";
 
-	private static final String LOST = "docs/advanced/lost-majority.md";
+	private static final String LOST = "docs/log/lost-disk.md";
 
 	private static final String BACKUP = "docs/operate/backup.md";
 

@@ -43,7 +43,7 @@ class OperatorIT {
 
 	@Test
 	void membersChangeAsThePageSays() throws IOException {
-		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/advanced/members.md");
+		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/log/members.md");
 		String start = commands.get(0).text();
 		for (int pid = 1; pid <= MOST_NODES; pid++) {
 			host(pid).type(start.replace("server.pid=4", "server.pid=" + pid));
@@ -57,7 +57,7 @@ class OperatorIT {
 				assertThat(operator.type(command.text())).as(command.text()).contains("{");
 			}
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/advanced/storages.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/log/lost-disk.md")) {
 			if (command.text().startsWith("curl ")) {
 				assertThat(operator.type(command.text())).as(command.text()).contains("\"configurationId\":3");
 			}
@@ -79,12 +79,12 @@ class OperatorIT {
 			node.type("java -jar app.jar --omnipaxos.cluster.nodes=1 --spring.datasource.url=jdbc:h2:file:./data/kv");
 			host(0).type("curl -f -X PUT -d 42 http://kv-1:8080/kv/answer");
 		}
-		assertThat(host(0).type(Manual.find(Reader.OPERATOR, "docs/advanced/storages.md", "omnipaxos move")))
+		assertThat(host(0).type(Manual.find(Reader.OPERATOR, "docs/log/storages.md", "omnipaxos move")))
 			.contains("Log keyValue: copying 1 ");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "docs/advanced/lost-majority.md", "docs/operate/actuator.md" })
+	@ValueSource(strings = { "docs/log/lost-disk.md", "docs/operate/actuator.md" })
 	void theLastNodeContinuesAloneAsThePageSays(String page) throws IOException {
 		List<Terminal> nodes = List.of(host(1), host(2));
 		nodes.forEach((node) -> node.type(IN_MEMORY + " --omnipaxos.cluster.nodes=1,2"));

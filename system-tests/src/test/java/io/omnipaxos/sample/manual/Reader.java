@@ -19,14 +19,15 @@ enum Reader {
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(advanced/(faster-start|members|storages)|operate/actuator)\\.md",
-			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
+	OPERATOR("docs/(advanced/faster-start|log/(members|storages|lost-disk)|operate/actuator)\\.md",
+			"java .*[ /]app\\.jar(?! omnipaxos recover)|curl .*http://kv-1:8080/"),
 
 	/** Follows the advice of a node's health, on its host: {@link OperatorIT}. */
-	RESCUER("docs/(advanced/lost-majority|operate/actuator|state/projections)\\.md", "curl .*http://127.0.0.1:8080/"),
+	RESCUER("docs/(log/lost-disk|operate/actuator|state/projections)\\.md", "curl .*http://127.0.0.1:8080/"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
-	MOVER("docs/(operate/(backup|storage-tool)|advanced/(moving|lost-majority))\\.md", "java |curl (?!.*\"alone\")");
+	MOVER("docs/(operate/(backup|storage-tool)|advanced/moving|log/lost-disk)\\.md",
+			"java |curl (?!.*\"(alone|add)\")");
 
 	private final Pattern pages;
 

@@ -288,7 +288,7 @@ public final class NodeHealth {
 		HealthReason named = away.isEmpty() ? reason : reason
 			.and("It misses the vote of %s: start what has stopped, or fix the network".formatted(text(away)));
 		return (this.node.abstainsIn(log.name()) && !this.node.isInMemory())
-				? named.and("Its own storage is an older copy, and has no vote. See docs/advanced/storages.md") : named;
+				? named.and("Its own storage is an older copy, and has no vote. See docs/log/lost-disk.md") : named;
 	}
 
 	private HealthReason withWayOut(ReplicatedLog<?> log, HealthReason reason) {

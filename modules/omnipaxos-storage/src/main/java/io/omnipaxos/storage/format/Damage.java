@@ -5,7 +5,7 @@ import io.omnipaxos.core.storage.StorageException;
 /** Creates exceptions for damaged data that explain how to recover. */
 public final class Damage {
 
-	private static final String ADVICE = "Treat this node's storage as lost: see docs/advanced/storages.md, "
+	private static final String ADVICE = "Treat this node's storage as lost: see docs/log/lost-disk.md, "
 			+ "'When a storage is lost'";
 
 	private Damage() {

@@ -137,7 +137,7 @@ final class Obstacles {
 			case FOR_DISKS ->
 				("Cluster '%s' has no leader, and this instance has none of its data. It joins as soon as a"
 						+ " majority of the voters runs again with their disks. If these are lost permanently, see"
-						+ " docs/advanced/lost-majority.md")
+						+ " docs/log/lost-disk.md")
 					.formatted(this.cluster);
 			case FOR_DISCOVERY -> ("A cluster '%s' at %s greets this instance, but %s does not name that address. This"
 					+ " instance neither joins that cluster nor founds another one meanwhile. Add the address to"

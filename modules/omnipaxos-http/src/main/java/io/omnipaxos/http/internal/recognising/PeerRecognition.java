@@ -82,7 +82,7 @@ public final class PeerRecognition {
 				"%s has the storage %s, but had the storage %s before, which contained its promises".formatted(peer,
 						storageId, before),
 				"Stop it, and restart it with its previous storage. Check its settings 'omnipaxos.storage' and"
-						+ " 'spring.datasource'. If that storage is lost, add the node again: see docs/advanced/members.md,"
+						+ " 'spring.datasource'. If that storage is lost, add the node again: see docs/log/members.md,"
 						+ " 'Replacing a node'.");
 		if (!storageId.equals(this.turnedAway.put(peer, storageId))) {
 			logger.warn("Refused {}. {}. {}", peer, refusal.reason(), refusal.action());

@@ -177,7 +177,7 @@ final class OlderCopies {
 		if (!this.consulted.contains(peer) && before != null && isOlderThan(before) && this.votes.abstain()) {
 			logger.warn("The storage of this node is an older copy: it has started with the decided entries {}, and {}"
 					+ " has seen it further on. It votes again once it has caught up with a majority of the others. See"
-					+ " docs/advanced/storages.md", byLog((log) -> log.progress().atStart()), name(peer));
+					+ " docs/log/lost-disk.md", byLog((log) -> log.progress().atStart()), name(peer));
 		}
 		this.consulted.add(peer);
 		contact.told = question.progress();
