@@ -8,8 +8,8 @@ import io.omnipaxos.work.Archive.Resting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What moves works between the heap and the database. A node of 0.0.6 would stop at these
- * commands. The storage tool writes {@link Load} and {@link LeaveTable}, too.
+ * What moves works between the heap and the database. The storage tool writes
+ * {@link Load} and {@link LeaveTable}, too.
  */
 sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<R> {
 

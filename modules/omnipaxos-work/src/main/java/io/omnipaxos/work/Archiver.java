@@ -151,13 +151,12 @@ final class Archiver {
 				oldest && works.archive == null && isNeeded(works), works.finished.time());
 	}
 
-	/** An archive rules out a return to 0.0.6, and costs each start a query. */
+	/** An archive costs each start a query, so it waits until it matters. */
 	private boolean isNeeded(WorkTable works) {
-		return (works.retention != null || works.heapBytes() > 3 * this.setup.shares().bytes()
+		return works.retention != null || works.heapBytes() > 3 * this.setup.shares().bytes()
 				|| works.finished.areHalfOfLimits() || works.percentOfLimits() >= Levels.HALF
 				|| (works.heapBytes() > this.setup.shares().bytes()
-						&& !this.setup.room().admission().isBelow(Levels.HALF)))
-				&& this.setup.upgraded.getAsBoolean();
+						&& !this.setup.room().admission().isBelow(Levels.HALF));
 	}
 
 	/** An empty table must not replace one that had works. */

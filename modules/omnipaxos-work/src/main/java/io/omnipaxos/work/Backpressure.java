@@ -45,8 +45,7 @@ final class Backpressure {
 			return;
 		}
 		OptionalInt missed = journal.readLocal(current, (works) -> {
-			Work work = works.work(journal.work.id(), journal.turn);
-			if (work == null || !RoomCommand.areKnown(works, this.table.log())) {
+			if (works.work(journal.work.id(), journal.turn) == null) {
 				return OptionalInt.empty();
 			}
 			return missedLevel(works, journal.work.id(), kind);

@@ -328,10 +328,6 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 						if (paused == command.paused()) {
 							return CompletableFuture.completedFuture(null);
 						}
-						if (command.paused() && !this.setup.upgraded.getAsBoolean()) {
-							throw new WorkRefusedException(
-									"A method can't be paused while an instance may still run OmniPaxos 0.0.6. Finish the update, and try again");
-						}
 						return this.table.submit(command);
 					})));
 	}

@@ -79,15 +79,10 @@ record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results res
 
 	private CompletableFuture<List<String>> eraseAll(List<String> ids) {
 		Lookups lookups = this.setup.lookups();
-		return this.table.readLocal((works) -> RoomCommand.areKnown(works, this.table.log())).thenCompose((known) -> {
-			if (!known) {
-				throw new WorkRefusedException("A workflow can't be erased while an instance may still run"
-						+ " OmniPaxos 0.0.6. Finish the update, and try again");
-			}
-			return CompletableFuture.allOf(ids.stream()
+		return CompletableFuture
+			.allOf(ids.stream()
 				.map((id) -> lookups.whileLoaded(id, () -> this.table.submit(new Erase(id))))
-				.toArray(CompletableFuture<?>[]::new));
-		})
+				.toArray(CompletableFuture<?>[]::new))
 			.thenCompose((erased) -> this.table
 				.readLocal((works) -> RowWriter.copies(works, ids.iterator(), (id) -> works.work(id).erased)))
 			.thenApplyAsync((copies) -> {

@@ -68,7 +68,7 @@ final class RetentionSettings {
 	CompletableFuture<?> tick() {
 		return this.table.readLocal((works) -> {
 			report(works.finished);
-			return change(works).filter((next) -> RoomCommand.areKnown(works, this.table.log())).map(Keep::new);
+			return change(works).map(Keep::new);
 		}).thenCompose((keep) -> RoomCommand.submit(this.table, keep));
 	}
 
@@ -77,7 +77,7 @@ final class RetentionSettings {
 		Retention stored = works.retention;
 		boolean large = works.footprint.of(Stage.FINISHED) > own.bytes() * 0.9;
 		if (stored == null) {
-			// The command rules out a return to 0.0.6, so it waits until it matters.
+			// A retention also turns the archive on, so it waits until it matters.
 			boolean usual = this.time.equals(Limits.DEFAULT.kept()) && this.most == Limits.DEFAULT.ended();
 			this.settled = usual;
 			boolean nearFixedLimits = works.finished.needRetention() || works.percentOfLimits() >= 65;

@@ -3,25 +3,15 @@ package io.omnipaxos.work;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What keeps the table within the heap. Heaps differ, so a node decides by its own, and
- * puts the numbers into these commands. A node of 0.0.6 would stop at them.
+ * puts the numbers into these commands.
  */
 sealed interface RoomCommand<R extends @Nullable Object> extends WorkCommand<R> {
-
-	/**
-	 * Returns whether all nodes can apply these commands. Their releases are not known
-	 * for a moment whenever one connects, but the table may show earlier such commands.
-	 */
-	static boolean areKnown(WorkTable table, ReplicatedLog<?> log) {
-		return table.retention != null || table.archive != null || !table.awaitingRoom.isEmpty()
-				|| new Upgrade(log).getAsBoolean();
-	}
 
 	/** Submits a command if there is one. */
 	static CompletableFuture<Void> submit(Replicated<WorkTable> table, Optional<? extends RoomCommand<?>> command) {

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -71,9 +70,6 @@ final class Setup {
 
 	/** Whether this node runs works, or only starts them. */
 	volatile boolean runsWorks = true;
-
-	/** Tells whether all nodes are known to apply the commands that 0.0.6 lacks. */
-	volatile BooleanSupplier upgraded = () -> true;
 
 	volatile MethodLimits limits = MethodLimits.DECLARED;
 

@@ -117,10 +117,9 @@ final class Starts {
 		return this.setup.method(start.method());
 	}
 
-	/** Only a rate is worth ruling out a return to 0.0.6, as an archive already has. */
+	/** A delayed job waits for its time in the table, without a first run. */
 	private UserCommand<Boolean> commandOf(Start start) {
-		boolean sleeps = JobIds.timeOf(start.id()).isPresent() && isShort(start) && (this.archive != null
-				|| (this.setup.limits.limit(methodOf(start)).perSecond() > 0 && this.setup.upgraded.getAsBoolean()));
+		boolean sleeps = JobIds.timeOf(start.id()).isPresent() && isShort(start);
 		return sleeps ? commandOf(start, Enqueue.UNKNOWN) : start;
 	}
 

@@ -102,7 +102,6 @@ final class Upkeep {
 	private CompletableFuture<?> throttle() {
 		return this.table.readLocal((works) -> works.history().activity.permits.congested(works, this.runs::waiting))
 			.thenCompose((methods) -> CompletableFuture.allOf(methods.stream()
-				.filter((method) -> this.setup.upgraded.getAsBoolean())
 				.map((method) -> this.table.submit(new WorkerCommand.Throttle(method)))
 				.toArray(CompletableFuture<?>[]::new)));
 	}

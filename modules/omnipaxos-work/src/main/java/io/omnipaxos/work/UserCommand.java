@@ -61,7 +61,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 
 	/**
 	 * Starts a work with a generated id, which needs no lookup, and no run to wait for
-	 * its time. A node of 0.0.6 would stop at this command.
+	 * its time.
 	 *
 	 * @param seen a count of evictions at which the id had no work
 	 * @param code checksum of the method's class

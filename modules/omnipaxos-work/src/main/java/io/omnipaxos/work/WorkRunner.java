@@ -80,7 +80,6 @@ public final class WorkRunner {
 		this.setup.room = WorkRoom.of(table, clock);
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
 		this.setup.rate = new CallRate(table, this.setup.threads.callbacks());
-		this.setup.upgraded = new Upgrade(table.log());
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();

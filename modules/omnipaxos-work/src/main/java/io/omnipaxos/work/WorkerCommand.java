@@ -55,9 +55,7 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 
 	}
 
-	/**
-	 * A method with a rate admits no work for a moment. A node of 0.0.6 would stop at it.
-	 */
+	/** A method with a rate admits no work for a moment. */
 	record Throttle(String method) implements WorkerCommand<@Nullable Void> {
 
 		/** A node repeats it about every second, which must leave no gap. */

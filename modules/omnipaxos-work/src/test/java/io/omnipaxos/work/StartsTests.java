@@ -35,7 +35,6 @@ class StartsTests {
 	void aDelayedJobOnlyCountsAgainstItsRateWhenItIsDue() {
 		try (WorkCluster cluster = new WorkCluster(new Mails())) {
 			DurableWork work = cluster.work(0);
-			patiently().until(new Upgrade(cluster.state(0, WorkTable.TYPE).log())::getAsBoolean);
 			Instant time = Instant.now().plus(Duration.ofDays(1));
 			String due = answer(work.enqueueAt(time, "send", "due"));
 			String cancelled = answer(work.enqueueAt(time, "send", "cancelled"));

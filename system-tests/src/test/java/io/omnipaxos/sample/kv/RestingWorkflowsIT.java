@@ -65,7 +65,6 @@ class RestingWorkflowsIT {
 		IntStream.range(0, EARLY).forEach((number) -> start("order", number));
 		SampleNode killed = start(today());
 		SampleNode frozen = start(today());
-		assertThat(this.database.holds(ROWS + "state = 'WAITING'")).as("a move next to 0.0.6").isFalse();
 		assertThat(ofPrevious.post("start?method=order&number=0").ok().body().booleanValue()).isFalse();
 		previous.stop(Duration.ofMinutes(1));
 

@@ -13,9 +13,9 @@ public final class Release {
 	/** The last release that sends no number. Earlier ones look the same. */
 	public static final int V0_0_5 = 5;
 
-	public static final int V0_0_6 = 6;
+	public static final int V0_0_7 = 7;
 
-	public static final int V0_1_0 = 7;
+	public static final int V0_1_0 = 8;
 
 	public static final int CURRENT = V0_1_0;
 
