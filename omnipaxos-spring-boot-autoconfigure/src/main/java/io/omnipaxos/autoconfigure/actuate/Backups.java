@@ -81,8 +81,8 @@ final class Backups {
 
 	/**
 	 * Returns the operation that takes a backup.
-	 * @param kind {@code true}, or {@code local} for what this node has without asking
-	 * the others
+	 * @param kind {@code true}, {@code local} for what this node has without asking the
+	 * others, or {@code partial} for that even if workflows have left the heap
 	 */
 	Operation<Object> operation(String kind) {
 		return new Operation<>((who) -> take(who, kind), (reason) -> new OperationAnswer(null, reason),
@@ -95,17 +95,17 @@ final class Backups {
 					"A backup has all data, so it needs '%s=unrestricted'. Protect the endpoint before you set that"
 						.formatted(ACCESS));
 		}
-		if (!kind.equals("true") && !kind.equals("local")) {
+		if (!List.of("true", "local", "partial").contains(kind)) {
 			throw new IllegalArgumentException(
-					"'backup' must be true, or \"local\" for what this node has if there is no majority");
+					"'backup' must be true, or \"local\" for what this node has if there is no majority,"
+							+ " or \"partial\" for that even without the workflows that have left the heap");
 		}
 		if (!this.turn.tryAcquire()) {
 			return refused(who, CONFLICT, "This node is writing another backup. Send the request again later");
 		}
 		logger.info("{} asked for a backup", who);
 		try (RunningLogs logs = new RunningLogs(this.node)) {
-			return new WebEndpointResponse<>(
-					new InputStreamResource(Channels.newInputStream(write(logs, kind.equals("true")))),
+			return new WebEndpointResponse<>(new InputStreamResource(Channels.newInputStream(write(logs, kind))),
 					MimeTypeUtils.APPLICATION_OCTET_STREAM);
 		}
 		catch (IOException ex) {
@@ -122,9 +122,9 @@ final class Backups {
 
 	/**
 	 * Returns a temporary file that only this user can read, and that closing deletes.
-	 * @param confirmed whether it needs all confirmed writes, and not only this node's
 	 */
-	private FileChannel write(RunningLogs logs, boolean confirmed) throws IOException {
+	private FileChannel write(RunningLogs logs, String kind) throws IOException {
+		boolean confirmed = kind.equals("true");
 		FileChannel file = FileChannel.open(Files.createTempFile("omnipaxos", ".backup"), StandardOpenOption.READ,
 				StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
 		try {
@@ -134,8 +134,14 @@ final class Backups {
 						this.node.clusterName());
 			}
 			else {
-				copy(logs, confirmed ? () -> confirm(logs, () -> logs.confirmedEnds(PATIENCE, LONGEST_PAUSE))
-						: logs::localEnds, file);
+				BackupWriter backup = copy(logs, confirmed
+						? () -> confirm(logs, () -> logs.confirmedEnds(PATIENCE, LONGEST_PAUSE)) : logs::localEnds,
+						file);
+				if (backup.needsTable() && !kind.equals("partial")) {
+					throw new IllegalStateException("Workflows have left the heap, and only the database has them. Send"
+							+ " {\"backup\": true}. If the database is lost, send {\"backup\": \"partial\"} for"
+							+ " everything except those workflows");
+				}
 			}
 			return file.position(0);
 		}
@@ -160,14 +166,14 @@ final class Backups {
 		}
 	}
 
-	private void copy(RunningLogs logs, Supplier<List<LogIndexes>> ends, FileChannel file) throws IOException {
+	private BackupWriter copy(RunningLogs logs, Supplier<List<LogIndexes>> ends, FileChannel file) throws IOException {
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
 			List<LogIndexes> chosen = ends.get();
 			BackupWriter backup = new BackupWriter(Channels.newOutputStream(file.truncate(0)), new BackupHeader(
 					this.node.clusterName(), this.node.configuration().configurationId(), Instant.now()));
 			if (logs.writeTo(backup, chosen)) {
 				backup.finish();
-				return;
+				return backup;
 			}
 		}
 		throw new IllegalStateException(

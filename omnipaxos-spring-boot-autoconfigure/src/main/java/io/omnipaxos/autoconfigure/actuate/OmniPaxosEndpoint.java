@@ -151,7 +151,8 @@ public class OmniPaxosEndpoint {
 	 * @param alone {@code true} to continue logs in memory with this node alone, after
 	 * the majority is lost permanently
 	 * @param backup {@code true} for a file with all confirmed entries of this node's
-	 * logs, or {@code "local"} for those that it has without asking other nodes
+	 * logs, {@code "local"} for those that it has without asking other nodes, or
+	 * {@code "partial"} for those even if they lack workflows that have left the heap
 	 * @param acceptEmptyStart {@code true} to continue without missing logs, or without
 	 * the data of another cluster whose positions of projections were found
 	 * @return the result, or the reason of a failure

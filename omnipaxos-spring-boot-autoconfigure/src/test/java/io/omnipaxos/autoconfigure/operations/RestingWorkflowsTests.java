@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -56,6 +57,8 @@ class RestingWorkflowsTests {
 
 	private static final List<String> queued = new ArrayList<>();
 
+	private static WebEndpointResponse<?> answerToLocal;
+
 	@TempDir
 	private static Path directory;
 
@@ -68,18 +71,27 @@ class RestingWorkflowsTests {
 		try (ConfigurableApplicationContext instance = start(production.settings(), "4MB")) {
 			fill(instance.getBean(DurableWork.class), production);
 			OmniPaxosNode node = instance.getBean(OmniPaxosNode.class);
-			Object answer = new OmniPaxosEndpoint(node, Duration.ofSeconds(1))
-				.change(SecurityContext.NONE, null, null, null, null, null, null, null, "true", null)
-				.getBody();
-			assertThat(answer).isInstanceOf(Resource.class);
-			try (InputStream backup = ((Resource) answer).getInputStream()) {
-				Files.copy(backup, Path.of(file("endpoint.backup")));
-			}
+			download(node, "true", "endpoint.backup");
+			download(node, "partial", "partial.backup");
+			answerToLocal = backup(node, "local");
 			patiently().untilAsserted(() -> assertThat(snapshot(node, production)).contains("\"queued-0\":{")
 				.doesNotContain("\"done-0\":{", "\"asks-0\":{", "\"sleeps-0\":{",
 						"\"%s\":{".formatted(queued.get(queued.size() - 1))));
 		}
 		production.run("pg_dump", "--format=custom", "--file=" + file("dump"));
+	}
+
+	private static WebEndpointResponse<?> backup(OmniPaxosNode node, String kind) {
+		return new OmniPaxosEndpoint(node, Duration.ofSeconds(1)).change(SecurityContext.NONE, null, null, null, null,
+				null, null, null, kind, null);
+	}
+
+	private static void download(OmniPaxosNode node, String kind, String name) throws IOException {
+		Object answer = backup(node, kind).getBody();
+		assertThat(answer).isInstanceOf(Resource.class);
+		try (InputStream backup = ((Resource) answer).getInputStream()) {
+			Files.copy(backup, Path.of(file(name)));
+		}
 	}
 
 	private static void fill(DurableWork work, Database production) {
@@ -139,6 +151,13 @@ class RestingWorkflowsTests {
 			.contains("%s finished ones return to the heap".formatted(MANY), "None is left out");
 
 		assertAllFinishOnce(onDisk("restored"));
+	}
+
+	@Test
+	void aBackupWithoutThemIsOnlyTakenOnRequest() throws Exception {
+		assertThat(answerToLocal.getStatus()).isEqualTo(503);
+		assertThat(answerToLocal.getBody()).asString().contains("Workflows have left the heap", "partial");
+		assertThat(tool("check", file("partial.backup"), "--partial")).contains("is a partial backup");
 	}
 
 	@Test

@@ -30,6 +30,8 @@ record Arguments(List<String> words, Map<String, String> options) {
 
 	static final String MEMORY = "--memory";
 
+	static final String PARTIAL = "--partial";
+
 	static final String CONFIRM = "--confirm";
 
 	private static final Set<String> WITH_VALUE = Set.of(CLUSTER, NODE, CONFIRM);

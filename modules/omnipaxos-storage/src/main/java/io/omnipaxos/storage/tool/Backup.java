@@ -36,11 +36,25 @@ final class Backup {
 		this.file = file.toAbsolutePath();
 	}
 
-	/** Reads a whole backup, and tells what it contains. */
-	static BackupHeader check(PrintStream out, Path file, Inventory logs) {
+	/**
+	 * Reads a whole backup, and tells what it contains.
+	 * @param partial whether the user accepts that it lacks the table of workflows
+	 */
+	static BackupHeader check(PrintStream out, Path file, Inventory logs, boolean partial) {
 		BackupHeader header = BackupReader.read(file, logs);
-		out.printf("%s is a complete backup of cluster %s, taken at %s%n", file, header.cluster(), header.time());
+		boolean complete = header.hasTable() || !logs.hasEvicted();
+		out.printf("%s is a %s backup of cluster %s, taken at %s%n", file, complete ? "complete" : "partial",
+				header.cluster(), header.time());
 		logs.lines().forEach(out::println);
+		if (!complete) {
+			out.println("It lacks the table omnipaxos_workflow, which had the only copy of the workflows that had left"
+					+ " the heap. After a restore, those that waited never continue, and finished ones can start again");
+			if (!partial) {
+				throw new StorageException(("Nothing was changed. Use a dump of the database, or a backup that was not"
+						+ " taken with \"local\". If you accept the loss, or that table was empty, add %s")
+					.formatted(Arguments.PARTIAL), null);
+			}
+		}
 		return header;
 	}
 
@@ -82,7 +96,7 @@ final class Backup {
 			throw new StorageException(
 					"The backup %s can't be written: %s".formatted(this.file, DirectoryProblem.of(directory, ex)), ex);
 		}
-		check(this.out, this.file, new Inventory());
+		check(this.out, this.file, new Inventory(), false);
 	}
 
 	private static void write(Path file, Consumer<OutputStream> content) throws IOException {

@@ -76,6 +76,11 @@ final class Inventory implements LogSink {
 		return this.table.isUsed();
 	}
 
+	/** Returns whether workflows have left the heap. */
+	boolean hasEvicted() {
+		return this.table.hasEvicted();
+	}
+
 	RowCensus rows() {
 		return this.rows;
 	}

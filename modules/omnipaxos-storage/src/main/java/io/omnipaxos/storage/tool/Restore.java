@@ -29,11 +29,14 @@ final class Restore {
 
 	private final BackupHeader header;
 
-	/** Reads the whole file, so that a damaged one changes nothing. */
-	Restore(PrintStream out, Path file) {
+	/**
+	 * Reads the whole file, so that a damaged one changes nothing.
+	 * @param partial whether the user accepts that it lacks the table of workflows
+	 */
+	Restore(PrintStream out, Path file, boolean partial) {
 		this.out = out;
 		this.file = file;
-		this.header = Backup.check(out, file, this.logs);
+		this.header = Backup.check(out, file, this.logs, partial);
 	}
 
 	/** Returns the name of the cluster that the backup was taken of. */
@@ -110,10 +113,6 @@ final class Restore {
 			this.out.printf("This backup is older than %s days, and omnipaxos_work_step may have forgotten the"
 					+ " transactional steps since then. They then take effect twice, unless you restore the"
 					+ " application's tables to the same time%n", STEPS_KEPT.toDays());
-		}
-		if (this.logs.usesTable() && this.logs.rows().isEmpty()) {
-			this.out.println("Workflows that had left the heap are lost, if there were any: this backup has no rows"
-					+ " of omnipaxos_workflow. One that was taken with \"local\" never has them");
 		}
 		Renaming.tell(this.out, cluster(), name);
 	}

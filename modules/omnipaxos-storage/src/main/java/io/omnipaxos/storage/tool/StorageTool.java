@@ -54,6 +54,7 @@ public final class StorageTool {
 			--node=ID        the node that gets the logs of a backup or a 'database:', 1 by default
 			--confirm=HOST/DATABASE  names the database a second time, without which 'staging' changes nothing
 			--replace        deletes the logs that the cluster has in the 'database:' TO
+			--partial        accepts a backup that lacks the workflows that had left the heap, so that they are lost
 			--memory         restores for a cluster in memory: TO only serves its first node, and keeps no vote
 			--alone          recovers or moves although the storages are no majority, so that writes may be lost""";
 
@@ -147,11 +148,12 @@ public final class StorageTool {
 			}
 			return;
 		}
-		typed.allow();
 		if (!Place.isNamedBy(typed.get(1)) && new File(typed.get(1)).isFile()) {
-			Backup.check(this.out, file(typed.get(1)), new Inventory());
+			typed.allow(Arguments.PARTIAL);
+			Backup.check(this.out, file(typed.get(1)), new Inventory(), typed.has(Arguments.PARTIAL));
 		}
 		else {
+			typed.allow();
 			show(place(typed.get(1), "FROM"), typed.is("check", 1));
 		}
 	}
@@ -172,17 +174,17 @@ public final class StorageTool {
 
 	private void restore(Arguments typed) {
 		if (SharedPlace.isNamedBy(typed.get(2))) {
-			typed.allow(Arguments.CLUSTER, Arguments.REPLACE);
-			Restore restore = new Restore(this.out, file(typed.get(1)));
+			typed.allow(Arguments.CLUSTER, Arguments.REPLACE, Arguments.PARTIAL);
+			Restore restore = new Restore(this.out, file(typed.get(1)), typed.has(Arguments.PARTIAL));
 			try (SharedPlace to = target(typed, restore.cluster())) {
 				restore.into(to, typed.has(Arguments.REPLACE));
 			}
 		}
 		else {
-			typed.allow(Arguments.CLUSTER, Arguments.NODE, Arguments.MEMORY);
+			typed.allow(Arguments.CLUSTER, Arguments.NODE, Arguments.MEMORY, Arguments.PARTIAL);
 			Place to = place(typed.get(2), "TO");
-			new Restore(this.out, file(typed.get(1))).into(to, typed.cluster(), typed.node(),
-					typed.has(Arguments.MEMORY));
+			new Restore(this.out, file(typed.get(1)), typed.has(Arguments.PARTIAL)).into(to, typed.cluster(),
+					typed.node(), typed.has(Arguments.MEMORY));
 		}
 	}
 

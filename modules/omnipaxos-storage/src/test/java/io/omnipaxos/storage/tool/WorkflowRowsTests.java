@@ -1,7 +1,7 @@
 package io.omnipaxos.storage.tool;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +10,12 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.internal.copy.LogSink;
 import io.omnipaxos.core.internal.copy.LogStart;
@@ -29,7 +31,9 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.storage.Storages;
+import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupReader;
+import io.omnipaxos.storage.internal.backup.BackupWriter;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -181,21 +185,45 @@ class WorkflowRowsTests {
 		this.tool.refuses("which is missing", "backup", database(), this.directory.resolve("refused").toString());
 	}
 
-	/** The previous release only reads the first format. */
 	@Test
-	void onlyAFileWithRowsHasTheSecondFormat() throws IOException {
-		open(Storages.H2, "useTable");
-		String without = backup();
+	void aFileWithoutTheTableIsOnlyRestoredIfTheLossIsAccepted() throws IOException, SQLException {
+		open(Storages.H2, "useTable", "evict");
 		this.table.write(List.of(WAITING), Long.MAX_VALUE);
+		String local = backupOfLogs("useTable", "evict");
+		Path disk = this.directory.resolve("disk");
 
-		assertThat(formatOf(without)).isOne();
-		assertThat(formatOf(backup())).isEqualTo(2);
-		succeeds("restore", without, "file:" + this.directory.resolve("disk"));
-		assertThat(this.tool.output()).contains("this backup has no rows");
+		this.tool.refuses("is a partial backup", "check", local);
+		this.tool.refuses("add --partial", "restore", local, database(), "--replace");
+		this.tool.refuses("add --partial", "restore", local, "file:" + disk);
+
+		assertThat(count("shop")).isOne();
+		assertThat(disk).doesNotExist();
+
+		succeeds("restore", local, database(), "--replace", "--partial");
+
+		assertThat(this.tool.output()).contains("It lacks the table omnipaxos_workflow", "Restored");
 	}
 
-	private static int formatOf(String backup) throws IOException {
-		return ByteBuffer.wrap(Files.readAllBytes(Path.of(backup))).getInt("OmniPaxos backup\n".length());
+	@Test
+	void aFileWithoutRowsIsCompleteIfTheTableWasEmptyOrNoWorkflowHasLeftTheHeap() throws IOException {
+		open(Storages.H2, "useTable", "evict");
+
+		succeeds("check", backup());
+		succeeds("check", backupOfLogs("useTable"));
+		succeeds("check", backupOfLogs("useTable", "evict", "leaveTable"));
+	}
+
+	/** Writes a file as an instance does that does not ask the database. */
+	private String backupOfLogs(String... commands) throws IOException {
+		Path file = Files.createTempFile(this.directory, "local", ".backup");
+		try (OutputStream out = Files.newOutputStream(file)) {
+			BackupWriter backup = new BackupWriter(out, new BackupHeader("shop", 1, Instant.now()));
+			backup.begin(new LogStart(WorkflowTable.LOG, 0, null));
+			backup.entries(Stream.of(commands).map(this::entry).toList());
+			backup.end();
+			backup.finish();
+		}
+		return file.toString();
 	}
 
 	private void open(Storages kind, String... commands) {
@@ -214,9 +242,13 @@ class WorkflowRowsTests {
 	}
 
 	private void submit(String command) {
-		Entry entry = new Entry.Command(new ProposalId(new NodeId(2), 1, ++this.entries),
-				Payload.of(StateFormat.submission(7, command, "{}")));
+		Entry entry = entry(command);
 		this.storage.append(List.of(new Append(Anchor.origin(LOG), 10 + this.entries, List.of(entry))));
+	}
+
+	private Entry entry(String command) {
+		return new Entry.Command(new ProposalId(new NodeId(2), 1, ++this.entries),
+				Payload.of(StateFormat.submission(7, command, "{}")));
 	}
 
 	private static WorkflowRow ended(String id, long time, String outcome) {

@@ -7,10 +7,10 @@ import io.omnipaxos.storage.format.EntryBlock;
 /** The constants of the format. */
 final class BackupFormat {
 
-	/** A file without rows of workflows has this version, which every release reads. */
+	/** A file of the logs alone has this version, which every release reads. */
 	static final int FIRST_VERSION = 1;
 
-	/** Adds {@link #WORKFLOWS}. */
+	/** The file has the table of workflows, as any number of {@link #WORKFLOWS}. */
 	static final int VERSION = 2;
 
 	/**

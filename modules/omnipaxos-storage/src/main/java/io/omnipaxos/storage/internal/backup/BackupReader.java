@@ -82,7 +82,7 @@ public final class BackupReader {
 		}
 		DataInput fields = fields(BackupFormat.HEADER);
 		BackupHeader header = new BackupHeader(fields.readUTF(), fields.readInt(),
-				Instant.ofEpochMilli(fields.readLong()));
+				Instant.ofEpochMilli(fields.readLong()), version > BackupFormat.FIRST_VERSION);
 		for (next(); this.kind != BackupFormat.END; next()) {
 			readLog(sink);
 		}

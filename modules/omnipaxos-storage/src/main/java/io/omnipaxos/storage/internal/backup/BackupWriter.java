@@ -30,23 +30,21 @@ public final class BackupWriter implements LogSink {
 
 	private final DataOutputStream checked;
 
+	private final TableUse table = new TableUse();
+
 	/** Index of the next entry. */
 	private long next;
 
 	/**
-	 * Begins a backup without rows of workflows.
+	 * Begins a backup.
 	 * @param out stream that the caller closes
 	 */
 	public BackupWriter(OutputStream out, BackupHeader header) {
-		this(out, header, BackupFormat.FIRST_VERSION);
-	}
-
-	BackupWriter(OutputStream out, BackupHeader header, int version) {
 		this.unchecked = new DataOutputStream(new BufferedOutputStream(out));
 		this.checked = new DataOutputStream(new CheckedOutputStream(this.unchecked, this.checksum));
 		write(this.checked, (file) -> {
 			file.write(BackupFormat.signature());
-			file.writeInt(version);
+			file.writeInt(header.hasTable() ? BackupFormat.VERSION : BackupFormat.FIRST_VERSION);
 		});
 		record(BackupFormat.HEADER, bytesOf((content) -> {
 			content.writeUTF(header.cluster());
@@ -65,17 +63,20 @@ public final class BackupWriter implements LogSink {
 			content.writeLong((snapshot != null) ? snapshot.size() : 0);
 		}));
 		this.next = log.index();
+		this.table.begin(log);
 	}
 
 	@Override
 	public void snapshot(Payload piece) {
 		record(BackupFormat.SNAPSHOT, piece.array());
+		this.table.snapshot(piece);
 	}
 
 	@Override
 	public void entries(List<Entry> entries) {
 		EntryBlock.of(this.next, entries, BLOCK_BYTES).forEach((block) -> record(BackupFormat.ENTRIES, block.bytes()));
 		this.next += entries.size();
+		this.table.entries(entries);
 	}
 
 	@Override
@@ -86,6 +87,11 @@ public final class BackupWriter implements LogSink {
 	@Override
 	public void end() {
 		record(BackupFormat.END_OF_LOG, new byte[0]);
+	}
+
+	/** Returns whether the logs so far are incomplete without the table of workflows. */
+	public boolean needsTable() {
+		return this.table.hasEvicted();
 	}
 
 	/** Ends the backup, and flushes the stream. */

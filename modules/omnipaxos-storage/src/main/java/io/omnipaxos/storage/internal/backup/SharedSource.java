@@ -61,13 +61,11 @@ public final class SharedSource {
 
 	/** Writes a whole backup file to a stream that the caller closes. */
 	public void writeBackup(OutputStream out, String cluster) {
-		BackupHeader header = new BackupHeader(cluster, SharedStorage.CONFIGURATION.configurationId(), Instant.now());
+		Instant time = Instant.now();
 		atOneMoment((found) -> {
-			boolean hasRows = found.stream()
-				.flatMap((log) -> tableOf(log).stream())
-				.anyMatch((table) -> !table.page(ALL, "", 1).isEmpty());
-			BackupWriter backup = new BackupWriter(out, header,
-					hasRows ? BackupFormat.VERSION : BackupFormat.FIRST_VERSION);
+			BackupWriter backup = new BackupWriter(out,
+					new BackupHeader(cluster, SharedStorage.CONFIGURATION.configurationId(), time,
+							found.stream().anyMatch((log) -> tableOf(log).isPresent())));
 			write(found, backup);
 			backup.finish();
 		});

@@ -21,12 +21,16 @@ public final class TableUse {
 
 	private static final String USE = "useTable";
 
+	private static final String EVICT = "evict";
+
 	/** No text in a snapshot has this, because its quotes would be escaped. */
 	private static final String ARCHIVE = "\"archive\":{\"evictions\":";
 
 	private boolean watching;
 
 	private boolean used;
+
+	private boolean evicted;
 
 	/** The end of the previous piece of the snapshot. */
 	private String rest = "";
@@ -38,16 +42,20 @@ public final class TableUse {
 	public void snapshot(Payload piece) {
 		if (this.watching && !this.used) {
 			String text = this.rest + new String(piece.array(), StandardCharsets.ISO_8859_1);
-			this.used = text.contains(ARCHIVE);
+			int found = text.indexOf(ARCHIVE);
+			int count = found + ARCHIVE.length();
+			this.used = found >= 0 && count < text.length();
+			this.evicted = this.used && text.charAt(count) != '0';
 			this.rest = text.substring(Math.max(0, text.length() - ARCHIVE.length()));
 		}
 	}
 
 	public void entries(List<Entry> entries) {
 		for (Entry entry : entries) {
-			if (this.watching && entry instanceof Entry.Command command
-					&& StateFormat.submits(command.payload().array(), this.used ? LEAVE : USE)) {
-				this.used = !this.used;
+			if (this.watching && entry instanceof Entry.Command command) {
+				byte[] bytes = command.payload().array();
+				this.used ^= StateFormat.submits(bytes, this.used ? LEAVE : USE);
+				this.evicted = this.used && (this.evicted || StateFormat.submits(bytes, EVICT));
 			}
 		}
 	}
@@ -57,6 +65,11 @@ public final class TableUse {
 	 */
 	public boolean isUsed() {
 		return this.used;
+	}
+
+	/** Returns whether it uses the table, and workflows have left the heap for it. */
+	public boolean hasEvicted() {
+		return this.evicted;
 	}
 
 }

@@ -13,23 +13,31 @@ class TableUseTests {
 
 	@Test
 	void anArchiveIsFoundAcrossPieces() {
-		assertThat(isUsed(WorkflowTable.LOG, WITH_ARCHIVE.split(""))).isTrue();
+		assertThat(read(WorkflowTable.LOG, WITH_ARCHIVE.split("")).hasEvicted()).isTrue();
+	}
+
+	@Test
+	void anArchiveMayHaveNoEvictions() {
+		TableUse use = read(WorkflowTable.LOG, WITH_ARCHIVE.replace('3', '0').split(""));
+
+		assertThat(use.isUsed()).isTrue();
+		assertThat(use.hasEvicted()).isFalse();
 	}
 
 	@Test
 	void neitherAWorkflowOfThatNameNorAnotherLogCounts() {
-		assertThat(isUsed(WorkflowTable.LOG, "{\"works\":{\"archive\":{\"method\":\"a\"}},\"archive\":null}"))
+		assertThat(read(WorkflowTable.LOG, "{\"works\":{\"archive\":{\"method\":\"a\"}},\"archive\":null}").isUsed())
 			.isFalse();
-		assertThat(isUsed("orders", WITH_ARCHIVE)).isFalse();
+		assertThat(read("orders", WITH_ARCHIVE).isUsed()).isFalse();
 	}
 
-	private static boolean isUsed(String log, String... pieces) {
+	private static TableUse read(String log, String... pieces) {
 		TableUse use = new TableUse();
 		use.begin(new LogStart(log, 0, null));
 		for (String piece : pieces) {
 			use.snapshot(Payload.ofText(piece));
 		}
-		return use.isUsed();
+		return use;
 	}
 
 }
