@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the calls that this node makes for a work in their order, so that callers need
- * not wait for each of them. Thread-safe.
+ * not wait for each of them. A query sees all earlier changes, and holds up no later one.
+ * Thread-safe.
  */
 final class Calls {
 
@@ -24,7 +25,7 @@ final class Calls {
 
 	private final Setup setup;
 
-	/** The last change of each work that is in progress. */
+	/** Completes after all changes of a work that are in progress, by its id. */
 	private final Map<String, CompletableFuture<?>> last = new ConcurrentHashMap<>();
 
 	Calls(Replicated<WorkTable> table, Setup setup) {
@@ -32,11 +33,17 @@ final class Calls {
 		this.setup = setup;
 	}
 
-	/** Has later calls wait for a change that is in progress. */
+	/**
+	 * Has later calls wait for a change that is in progress, and for the earlier ones.
+	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void add(String id, CompletableFuture<?> change) {
-		this.last.put(id, change);
-		change.whenComplete((result, failure) -> this.last.remove(id, change));
+		CompletableFuture<?> all = this.last.merge(id, change, CompletableFuture::allOf);
+		all.whenComplete((result, failure) -> this.last.remove(id, all));
+	}
+
+	boolean isChanging(String id) {
+		return this.last.containsKey(id);
 	}
 
 	/** Makes a change after the previous one, and before later calls. */

@@ -189,6 +189,11 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		if (!admission().isBelow(Levels.ofCaller(Levels.START))) {
 			return this.calls.after(start.id(), () -> repeat(start, admission()::refusalOfStart));
 		}
+		if (this.calls.isChanging(start.id())) {
+			// An exception for an entry that is too large would otherwise come too late.
+			this.setup.checkSize(start);
+			return this.calls.change(start.id(), () -> submit(start, new StartOrder()));
+		}
 		return unused ? admission().count(start.argument(), this.starts.submitUnused(start))
 				: submit(start, new StartOrder());
 	}

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * {@link io.omnipaxos.node.state.Replicated#submit} do: repeat the call then. They
  * complete on threads where callbacks may wait.
  * <p>
+ * The calls of a node for one id take effect in their order, even if the caller does not
+ * wait for each future. A query sees all earlier calls, and may see later ones. A start
+ * in a transaction takes effect at the commit, and does not wait for earlier calls.
+ * <p>
  * New workflows and messages are refused while the heap has no room for them. In a
  * transaction, a start throws that refusal, so that the transaction rolls back.
  *

@@ -21,9 +21,15 @@ record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results res
 
 	/** Waits for a work that was cancelled, without holding up other calls for it. */
 	CompletableFuture<Void> erase(String id) {
-		return this.calls.after(id, () -> this.calls.read(id, (reports) -> reports.work(id).cancelling))
-			.thenCompose((cancelling) -> cancelling ? awaitEnd(id) : CompletableFuture.completedFuture(true))
-			.thenCompose((waited) -> this.calls.change(id, () -> eraseFamily(id)));
+		return this.calls.change(id, () -> eraseUnlessUndoing(id))
+			.thenCompose((erased) -> erased ? CompletableFuture.allOf()
+					: awaitEnd(id).thenCompose((waited) -> this.calls.change(id, () -> eraseFamily(id))));
+	}
+
+	private CompletableFuture<Boolean> eraseUnlessUndoing(String id) {
+		return this.calls.read(id, (reports) -> reports.work(id).cancelling && !reports.work(id).hasEnded())
+			.thenCompose((undoing) -> undoing ? CompletableFuture.completedFuture(false)
+					: eraseFamily(id).thenApply((erased) -> true));
 	}
 
 	/** Its outcome is of no interest, and the next check refuses one without an end. */

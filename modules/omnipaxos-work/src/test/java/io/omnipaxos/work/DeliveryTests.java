@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
@@ -169,6 +170,46 @@ class DeliveryTests {
 		assertThat(answer(work.result("scans", String.class))).isEqualTo("[1, 2, 2, 3]");
 		assertThat(answer(work.send("scans", "scan", 3, "e"))).isTrue();
 		assertThat(answer(work.send("scans", "scan", 4, "f"))).isFalse();
+	}
+
+	@Test
+	void repeatedStartsBetweenMessagesDoNotReorderThem() {
+		DurableWork work = cluster.work(0);
+		List<Integer> scans = IntStream.range(0, 100).boxed().toList();
+
+		for (int scan : scans) {
+			work.start("repeated", Desk::scans, scans.size());
+			work.send("repeated", "scan", scan, "scan-" + scan);
+		}
+
+		assertThat(answer(work.result("repeated", String.class))).isEqualTo(scans.toString());
+	}
+
+	@Test
+	void aStartDoesNotOvertakeEarlierCalls() {
+		DurableWork work = cluster.work(0);
+		var sent = work.send("late", "scan", 1, "a");
+		var cancelled = work.cancel("late");
+
+		assertThat(answer(work.start("late", Desk::scans, 1))).isTrue();
+
+		assertThat(List.of(sent, cancelled)).allSatisfy((call) -> assertThat(call).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withMessageContaining("There is no workflow 'late'"));
+		cluster.await("late", "scan");
+	}
+
+	@Test
+	void aQueryDoesNotOvertakeAnErasure() {
+		DurableWork work = cluster.work(0);
+		answer(work.start("erased", Desk::scans, 0));
+		cluster.await("erased", State.DONE);
+
+		work.erase("erased");
+
+		assertThatExceptionOfType(CompletionException.class)
+			.isThrownBy(() -> answer(work.result("erased", String.class)))
+			.withMessageContaining("its result was erased");
 	}
 
 	@Test
