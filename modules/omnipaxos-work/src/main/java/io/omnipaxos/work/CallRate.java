@@ -47,7 +47,6 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 		finally {
 			step.endWait();
 			giveBackWhenDue(run, step);
-			journal.host.waitsForPermit(journal.work, false);
 		}
 	}
 
@@ -62,7 +61,6 @@ record CallRate(Replicated<WorkTable> table, Executor executor) {
 			return false;
 		}
 		if (!permit.isDone()) {
-			journal.host.waitsForPermit(journal.work, true);
 			CompletableFuture<?> over = CompletableFuture.anyOf(permit, journal.cancelled,
 					Objects.requireNonNullElse(current.lost, permit));
 			Participants.of(this.table.log()).expectWrites(over);

@@ -63,10 +63,6 @@ interface Host {
 
 	Setup setup();
 
-	/** Is told that a step has to wait for its method's rate, or is past that point. */
-	default void waitsForPermit(Snapshot work, boolean waits) {
-	}
-
 	/** Is told that the code of a step has returned, before that is stored. */
 	default void returned(Snapshot work) {
 	}

@@ -76,7 +76,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final Subscription events;
 
-	private final RunQueue runs;
+	private final RunThreads runs;
 
 	private final Upkeep upkeep;
 
@@ -109,7 +109,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.results = results;
 		this.ended = ended;
 		this.worker = worker;
-		this.runs = new RunQueue(setup, this::run, this::failed);
+		this.runs = new RunThreads(setup, this::run, this::failed);
 		this.upkeep = new Upkeep(table, setup, worker, this.runs);
 		this.release = new ReleaseCheck(table, this, worker);
 		this.events = table.followEvents(WorkEvent.class, this.worker, this,
@@ -360,11 +360,6 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public <R> void readSoon(Function<WorkTable, R> query, Consumer<R> receiver) {
 		this.table.readLocal(query).thenAccept(receiver);
-	}
-
-	@Override
-	public void waitsForPermit(Snapshot work, boolean waits) {
-		this.runs.waitsForPermit(work, waits);
 	}
 
 	@Override

@@ -71,6 +71,9 @@ final class Setup {
 	/** Whether this node runs works, or only starts them. */
 	volatile boolean runsWorks = true;
 
+	/** How many jobs without limits this node runs at a time. */
+	volatile int concurrency = Dispatcher.DEFAULT_CONCURRENCY;
+
 	volatile MethodLimits limits = MethodLimits.DECLARED;
 
 	/** Absent for runs without a node. */

@@ -31,13 +31,13 @@ final class Upkeep {
 
 	private final long worker;
 
-	private final RunQueue runs;
+	private final RunThreads runs;
 
 	private final Reprieves reprieves;
 
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunQueue runs) {
+	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs) {
 		this.table = table;
 		this.setup = setup;
 		this.worker = worker;
@@ -66,7 +66,7 @@ final class Upkeep {
 		if (!this.last.isDone()) {
 			return;
 		}
-		this.runs.tick();
+		this.runs.explainQueues();
 		List<CompletableFuture<?>> tasks = new ArrayList<>();
 		tasks.add(noticeCancellations());
 		tasks.add(share());

@@ -203,6 +203,21 @@ public final class WorkRunner {
 	}
 
 	/**
+	 * Sets how many jobs this node runs at a time, apart from methods with limits of
+	 * their own. By default, that is eight. A method that runs no job may always begin
+	 * one. Call it before {@link #start}.
+	 * @throws IllegalArgumentException if it is below one
+	 */
+	public void concurrency(int jobs) {
+		if (jobs < 1) {
+			throw new IllegalArgumentException(("omnipaxos.work.concurrency must be at least 1, but is %s. To run no"
+					+ " jobs and workflows on this instance, set omnipaxos.work.run=false")
+				.formatted(jobs));
+		}
+		this.setup.concurrency = jobs;
+	}
+
+	/**
 	 * Replaces limits of {@link Durable @Durable}. Each map has the names of methods as
 	 * its keys, and zero stands for no limit. Call it before {@link #start}, which checks
 	 * them.

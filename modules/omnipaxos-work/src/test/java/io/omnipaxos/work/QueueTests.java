@@ -74,26 +74,26 @@ class QueueTests {
 	@Test
 	@Tag("full")
 	void aNodeLimitsTheJobsOfAMethodAndTheirAgeOutlastsIt() {
-		for (int job = 0; job < 21; job++) {
+		for (int job = 0; job < 30; job++) {
 			answer(this.work.enqueue("export", job));
 		}
 		patiently().untilAsserted(
-				() -> assertThat(row("export")).returns(15, MethodRow::running).returns(6, MethodRow::queued));
-		assertThat(this.service.getQueueLength()).isEqualTo(15);
+				() -> assertThat(row("export")).returns(24, MethodRow::running).returns(6, MethodRow::queued));
+		assertThat(this.service.getQueueLength()).isEqualTo(24);
 		for (int job = 0; job < 30; job++) {
 			answer(this.work.enqueue("call", job));
 		}
-		patiently().until(() -> this.service.getQueueLength() == 45);
+		patiently().until(() -> this.service.getQueueLength() == 54);
 
 		List<CompletableFuture<Void>> stops = IntStream.range(0, 3).mapToObj(this.cluster::stop).toList();
 		patiently().until(() -> this.cluster.look((table) -> table.unassigned().size() == 6));
 		IntStream.range(0, 9).forEach((job) -> answer(this.work.enqueue("export", job)));
 		this.cluster.pass(Duration.ofMinutes(6));
-		this.service.release(45);
+		this.service.release(54);
 		stops.forEach(WorkCluster::answer);
 		this.cluster.startAgain(0);
 
-		patiently().until(() -> row("export").queued() == 10);
+		patiently().until(() -> row("export").queued() == 7);
 		assertThat(row("export").queuedMillis()).isGreaterThanOrEqualTo(Duration.ofMinutes(6).toMillis());
 		this.service.release(15);
 		patiently().until(() -> answer(this.work.count()).get(State.RUNNING) == 0);
@@ -120,16 +120,16 @@ class QueueTests {
 
 	@Test
 	@Tag("full")
-	void jobsWithALowLimitCountAmongTheEight() {
-		answer(this.cluster.stop(1));
-		answer(this.cluster.stop(2));
-		IntStream.range(0, 4).forEach((job) -> answer(this.work.enqueue("print", job)));
-		patiently().until(() -> this.service.getQueueLength() == 4);
-
-		IntStream.range(0, 8).forEach((job) -> answer(this.work.enqueue("export", job)));
+	void jobsWithALimitRunInAdditionToTheConcurrency() {
+		IntStream.range(0, 3).forEach((node) -> answer(this.cluster.stop(node)));
+		this.cluster.runner(0).concurrency(2);
+		this.cluster.startAgain(0);
+		IntStream.range(0, 5).forEach((job) -> answer(this.work.enqueue("print", job)));
+		IntStream.range(0, 5).forEach((job) -> answer(this.work.enqueue("export", job)));
 
 		patiently().untilAsserted(
-				() -> assertThat(row("export")).returns(4, MethodRow::running).returns(4, MethodRow::queued));
+				() -> assertThat(row("export")).returns(2, MethodRow::running).returns(3, MethodRow::queued));
+		assertThat(row("print")).returns(4, MethodRow::running);
 	}
 
 	@Test

@@ -57,6 +57,7 @@ public final class OmniPaxosWorkAutoConfiguration {
 		runner.trace(new ObservedSteps(
 				beans.getBeanProvider(ObservationRegistry.class).getIfAvailable(() -> ObservationRegistry.NOOP)));
 		runner.runWorkflows(queues.run());
+		runner.concurrency(queues.concurrency());
 		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
 		runner.retention(kept.retention(), kept.maxFinished());
 		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));

@@ -10,12 +10,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param run Whether this instance runs jobs and workflows. If not, it can still start
  * them.
+ * @param concurrency How many jobs an instance runs at a time, apart from methods with
+ * atOnce or perSecond.
  * @param atOnce Replaces atOnce of @Durable, by the name of the method. Zero is no limit.
  * @param perSecond Replaces perSecond of @Durable, by the name of the method. Zero is no
  * limit.
  * @param perKey Replaces perKey of @Durable, by the name of the method. Zero is no limit.
  */
 @ConfigurationProperties("omnipaxos.work")
-record QueueProperties(@DefaultValue("true") boolean run, @DefaultValue Map<String, Integer> atOnce,
-		@DefaultValue Map<String, Integer> perSecond, @DefaultValue Map<String, Integer> perKey) {
+record QueueProperties(@DefaultValue("true") boolean run, @DefaultValue("8") int concurrency,
+		@DefaultValue Map<String, Integer> atOnce, @DefaultValue Map<String, Integer> perSecond,
+		@DefaultValue Map<String, Integer> perKey) {
 }

@@ -34,7 +34,9 @@ final class StepTurns implements TransactionExecutionListener {
 	private final ThreadLocal<@Nullable PlainStep> current = new ThreadLocal<>();
 
 	/** Each semaphore gets a permit when its step gets a turn. */
-	private final FairQueue<Semaphore> queue;
+	private final FairQueue<Semaphore> queue = new FairQueue<>();
+
+	private final int count;
 
 	/**
 	 * So many turns only go to a method that has none, as those of others may be long.
@@ -52,7 +54,7 @@ final class StepTurns implements TransactionExecutionListener {
 	 * for this long. They may hold a lock that the others wait for.
 	 */
 	StepTurns(int count, Duration patience) {
-		this.queue = new FairQueue<>(() -> count, 0);
+		this.count = count;
 		this.spare = (count >= ENOUGH) ? 1 : 0;
 		this.patience = patience;
 	}
@@ -95,7 +97,7 @@ final class StepTurns implements TransactionExecutionListener {
 	}
 
 	private boolean mayTake(String method) {
-		return this.queue.free() > this.spare || this.queue.taken(method) == 0;
+		return this.count - this.queue.total() > this.spare || this.queue.taken(method) == 0;
 	}
 
 	private synchronized boolean isStalled(Claimant claimant) {
@@ -104,7 +106,7 @@ final class StepTurns implements TransactionExecutionListener {
 	}
 
 	private void grantNext() {
-		Semaphore next = this.queue.poll(this::mayTake);
+		Semaphore next = (this.queue.total() < this.count) ? this.queue.poll(this::mayTake) : null;
 		if (next != null) {
 			next.release();
 		}

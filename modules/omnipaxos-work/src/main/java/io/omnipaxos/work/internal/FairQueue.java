@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -23,26 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FairQueue<T> {
 
-	private final IntSupplier places;
-
-	private final int reserve;
-
 	/** Has no empty queues. The method that was served last comes last. */
 	private final Map<String, Set<T>> queues = new LinkedHashMap<>();
 
 	private final Map<String, Integer> taken = new HashMap<>();
 
 	private int total;
-
-	/**
-	 * Creates a queue.
-	 * @param places how many places the methods share
-	 * @param reserve how many each method gets even if others have all of those
-	 */
-	public FairQueue(IntSupplier places, int reserve) {
-		this.places = places;
-		this.reserve = reserve;
-	}
 
 	/** Adds an element behind the others of its method. */
 	public void add(String method, T element) {
@@ -73,12 +58,7 @@ public final class FairQueue<T> {
 	 * Like {@link #poll(Predicate)}, but prefers the method with the lowest load.
 	 */
 	public @Nullable T poll(Predicate<String> allowed, ToIntFunction<String> load) {
-		boolean full = free() <= 0;
-		String method = this.queues.keySet()
-			.stream()
-			.filter((one) -> (!full || taken(one) < this.reserve) && allowed.test(one))
-			.min(Comparator.comparingInt(load))
-			.orElse(null);
+		String method = this.queues.keySet().stream().filter(allowed).min(Comparator.comparingInt(load)).orElse(null);
 		if (method == null) {
 			return null;
 		}
@@ -99,9 +79,9 @@ public final class FairQueue<T> {
 		this.total--;
 	}
 
-	/** Returns how many of the shared places are free. */
-	public int free() {
-		return this.places.getAsInt() - this.total;
+	/** Returns how many places all methods have together. */
+	public int total() {
+		return this.total;
 	}
 
 	/** Returns how many places a method has. */

@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,24 +9,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
-import io.omnipaxos.work.internal.FairQueue;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Gives each run of a session a new thread, up to a limit that the methods share equally.
- * A run waits for the previous one of its work on this node, which may belong to an
- * earlier session. Thread-safe.
+ * Gives each run of a session a new thread when the {@link Dispatcher} lets it begin. A
+ * run waits for the previous one of its work on this node, which may belong to an earlier
+ * session. Thread-safe.
  */
-final class RunQueue {
+final class RunThreads {
+
+	private static final Logger logger = LoggerFactory.getLogger(RunThreads.class);
 
 	/** No work has this id. */
 	private static final String SUSPECTS = "";
-
-	/** A method gets so many threads although slow steps of others have all the rest. */
-	private static final int RESERVE = 8;
 
 	private final Setup setup;
 
@@ -36,28 +35,26 @@ final class RunQueue {
 	/** The ends of all runs that have not ended. */
 	private final Map<Ticket, CompletableFuture<Void>> runs = new ConcurrentHashMap<>();
 
-	/** Those that wait for a thread. */
-	private final FairQueue<Ticket> queued;
+	private final Dispatcher dispatcher;
 
 	/**
-	 * Those whose thread has not begun: a virtual one may wait for steps that compute.
+	 * The runs whose thread has not begun: a virtual one may wait for steps that compute.
 	 */
 	private final Set<Ticket> starting = new LinkedHashSet<>();
 
-	private final JobLimit jobs;
-
-	/** Whether the node stops, so that further runs only give their works back. */
-	private boolean leaving;
+	/** The methods of which the log has said that their jobs are queued. */
+	private final Set<String> explained = new HashSet<>();
 
 	private boolean closed;
 
-	RunQueue(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
+	RunThreads(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
 		this.setup = setup;
-		this.queued = new FairQueue<>(setup.threads::atOnce, RESERVE);
-		this.jobs = new JobLimit(setup.methods.values()
-			.stream()
-			.filter((method) -> method.job() != null)
-			.collect(Collectors.toMap(BeanMethod::name, (method) -> setup.limits.limit(method).atOnce())));
+		this.dispatcher = new Dispatcher(setup.concurrency, setup.threads.atOnce(),
+				setup.methods.values()
+					.stream()
+					.filter((method) -> method.job() != null)
+					.map(setup.limits::limit)
+					.toList());
 		this.runner = runner;
 		this.onFailure = onFailure;
 	}
@@ -69,7 +66,7 @@ final class RunQueue {
 	 */
 	void add(Ticket run, boolean suspect) {
 		offer(run, suspect);
-		startNext();
+		dispatch();
 	}
 
 	/**
@@ -78,10 +75,7 @@ final class RunQueue {
 	 */
 	void addAll(List<Ticket> added) {
 		added.forEach((run) -> offer(run, false));
-		int left = added.size();
-		while (left > 0 && startNext()) {
-			left--;
-		}
+		dispatch();
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -99,7 +93,7 @@ final class RunQueue {
 			enqueue(run);
 		}
 		else {
-			before.thenRun(() -> enqueue(run)).thenRun(this::startNext);
+			before.thenRun(() -> enqueue(run)).thenRun(this::dispatch);
 		}
 	}
 
@@ -115,7 +109,7 @@ final class RunQueue {
 		synchronized (this) {
 			open = !this.closed;
 			if (open) {
-				this.queued.add(run.method(), run);
+				this.dispatcher.add(run);
 			}
 		}
 		if (!open) {
@@ -124,97 +118,74 @@ final class RunQueue {
 		}
 	}
 
-	/** Returns whether a run had its turn. */
-	private boolean startNext() {
-		Ticket run = takeNext();
-		if (run != null) {
+	private void dispatch() {
+		List<Ticket> begun;
+		synchronized (this) {
+			begun = this.dispatcher.dispatch();
+			this.starting.addAll(begun);
+		}
+		for (Ticket run : begun) {
 			try {
 				this.setup.threads.startRun(() -> run(run));
 			}
 			catch (OutOfMemoryError ex) {
-				threadEnded(run);
 				if (withdraw(run)) {
 					end(run, ex);
 				}
 			}
 		}
-		return run != null;
 	}
 
-	private synchronized @Nullable Ticket takeNext() {
-		Ticket run = poll(this.jobs::needsPlace);
-		if (run == null) {
-			// A place that no method needs goes to one whose jobs may have become slower.
-			run = poll((method) -> !this.jobs.waitsForPermit(method));
+	private void run(Ticket run) {
+		if (!begins(run)) {
+			// It was withdrawn, and another run may take its place.
+			dispatch();
+			return;
 		}
-		if (run != null) {
-			this.starting.add(run);
-			this.jobs.begin(run);
+		Throwable failure = null;
+		try {
+			this.runner.accept(run);
 		}
-		return run;
-	}
-
-	private @Nullable Ticket poll(Predicate<String> wanted) {
-		return this.queued.poll(
-				(method) -> this.leaving
-						|| (this.jobs.allows(method, this.queued.taken(method)) && wanted.test(method)),
-				(method) -> this.jobs.load(method, this.queued.taken(method)));
-	}
-
-	/** Hands out a place whose claim has expired, of which no event tells. */
-	void tick() {
-		if (!startNext()) {
-			synchronized (this) {
-				this.queued.first(1).forEach((run) -> this.jobs.explainQueue(run.method()));
-			}
+		catch (Throwable ex) {
+			failure = ex;
+		}
+		finish(run);
+		if (failure != null) {
+			this.onFailure.accept(run, failure);
 		}
 	}
 
-	/** A step has to wait for a permit, or is past that point. */
-	void waitsForPermit(Snapshot work, boolean waits) {
-		synchronized (this) {
-			this.jobs.setWaiting(work.method(), work.id(), waits);
-		}
-		if (!waits) {
-			startNext();
-		}
+	private synchronized boolean begins(Ticket run) {
+		return this.starting.remove(run);
 	}
 
 	/** The code of a step has returned. */
 	void returned(Snapshot work) {
-		boolean counted;
+		boolean freed;
 		synchronized (this) {
-			counted = this.jobs.end(work.method(), (run) -> run.id().equals(work.id()));
+			freed = this.dispatcher.returned(work.method(), work.id());
 		}
-		if (counted) {
-			startNext();
+		if (freed) {
+			dispatch();
 		}
 	}
 
-	private synchronized void threadEnded(Ticket run) {
-		this.queued.release(run.method());
-		this.jobs.end(run.method(), run::equals);
-	}
-
-	private void run(Ticket run) {
-		try {
-			if (withdraw(run)) {
-				this.runner.accept(run);
-				end(run, null);
-			}
+	/** Ends a run that has begun, even if its thread continues. It may be repeated. */
+	void finish(Ticket run) {
+		synchronized (this) {
+			this.dispatcher.end(run);
 		}
-		catch (Throwable ex) {
-			end(run, ex);
-		}
-		finally {
-			threadEnded(run);
-			startNext();
-		}
+		end(run, null);
+		dispatch();
 	}
 
 	/** Returns whether a run had not begun. If so, the caller has to {@link #end} it. */
 	synchronized boolean withdraw(Ticket run) {
-		return this.starting.remove(run) || this.queued.remove(run.method(), run);
+		if (this.starting.remove(run)) {
+			this.dispatcher.end(run);
+			return true;
+		}
+		return this.dispatcher.remove(run);
 	}
 
 	void end(Ticket run, @Nullable Throwable failure) {
@@ -229,20 +200,32 @@ final class RunQueue {
 
 	/** Returns how many runs of a method wait for a thread. */
 	synchronized int waiting(String method) {
-		return this.queued.waiting(method);
+		return this.dispatcher.waiting(method);
 	}
 
 	/** Returns the first runs of each method that wait for a thread. */
 	synchronized List<Ticket> queued(int most) {
-		return this.queued.first(most).toList();
+		return this.dispatcher.queued(most);
+	}
+
+	/** Says once for each method which setting its jobs wait for. */
+	synchronized void explainQueues() {
+		for (Ticket first : queued(1)) {
+			if (this.dispatcher.lacksSlot(first.method()) && this.explained.add(first.method())) {
+				logger.info(
+						"Jobs of '{}' are queued, because this instance runs {} jobs at a time. To run more, raise"
+								+ " omnipaxos.work.concurrency, or give the method its own limit with atOnce",
+						first.method(), this.setup.concurrency);
+			}
+		}
 	}
 
 	/** Ends some of the runs that have not begun as the node stops, and returns them. */
 	List<Ticket> drop(int most) {
 		List<Ticket> dropped;
 		synchronized (this) {
-			this.leaving = true;
-			dropped = (this.starting.isEmpty() ? this.queued.first(most) : this.starting.stream()).limit(most).toList();
+			this.dispatcher.drain();
+			dropped = (this.starting.isEmpty() ? queued(most) : this.starting).stream().limit(most).toList();
 			dropped.forEach(this::withdraw);
 		}
 		dropped.forEach((run) -> end(run, null));

@@ -13,7 +13,7 @@ import static io.omnipaxos.work.WorkCluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Which runs share a node. */
-class RunQueueTests {
+class RunThreadsTests {
 
 	private final Setup setup = new Setup(InstantSource.system());
 
@@ -24,11 +24,11 @@ class RunQueueTests {
 	/** The node has lost its lock in an outage, and got the work again. */
 	@Test
 	void aRunWaitsForThatOfAnEarlierSession() {
-		RunQueue earlier = queue();
+		RunThreads earlier = queue();
 		earlier.add(new Ticket("order", 1, "method", 0), false);
 		patiently().until(() -> this.events.contains("1 begins"));
 		earlier.close();
-		RunQueue later = queue();
+		RunThreads later = queue();
 		later.add(new Ticket("order", 2, "method", 0), false);
 
 		assertThatSecondWaitsForFirst(later);
@@ -36,7 +36,7 @@ class RunQueueTests {
 
 	@Test
 	void worksThatMayCrashTheNodeRunOneAfterTheOther() {
-		RunQueue queue = queue();
+		RunThreads queue = queue();
 		queue.add(new Ticket("export", 1, "method", 0), true);
 		queue.add(new Ticket("poison", 2, "method", 0), true);
 		patiently().until(() -> this.events.contains("1 begins"));
@@ -44,7 +44,23 @@ class RunQueueTests {
 		assertThatSecondWaitsForFirst(queue);
 	}
 
-	private void assertThatSecondWaitsForFirst(RunQueue queue) {
+	@Test
+	void aRunThatHangsCanBeFinishedWithoutItsThread() {
+		RunThreads queue = queue();
+		Ticket hung = new Ticket("export", 1, "method", 0);
+		queue.add(hung, false);
+		patiently().until(() -> this.events.contains("1 begins"));
+		queue.add(new Ticket("export", 2, "method", 0), false);
+		end(2).complete(null);
+
+		queue.finish(hung);
+
+		queue.await();
+		assertThat(this.events).containsExactly("1 begins", "2 begins", "2 ends");
+		end(1).complete(null);
+	}
+
+	private void assertThatSecondWaitsForFirst(RunThreads queue) {
 		end(2).complete(null);
 		end(3).complete(null);
 		queue.add(new Ticket("other", 3, "method", 0), false);
@@ -54,8 +70,8 @@ class RunQueueTests {
 		assertThat(this.events).containsExactly("1 begins", "3 begins", "3 ends", "1 ends", "2 begins", "2 ends");
 	}
 
-	private RunQueue queue() {
-		return new RunQueue(this.setup, (run) -> {
+	private RunThreads queue() {
+		return new RunThreads(this.setup, (run) -> {
 			this.events.add(run.turn() + " begins");
 			end(run.turn()).join();
 			this.events.add(run.turn() + " ends");
