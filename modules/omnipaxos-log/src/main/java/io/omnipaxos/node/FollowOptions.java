@@ -11,7 +11,7 @@ public final class FollowOptions {
 	 * If the listener throws an exception, its subscription ends. It is named after its
 	 * class.
 	 */
-	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false);
+	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false, false);
 
 	private final @Nullable String name;
 
@@ -21,16 +21,20 @@ public final class FollowOptions {
 
 	private final boolean keepingEntries;
 
-	private FollowOptions(@Nullable String name, @Nullable Backoff pauses, int attempts, boolean keepingEntries) {
+	private final boolean inBackground;
+
+	private FollowOptions(@Nullable String name, @Nullable Backoff pauses, int attempts, boolean keepingEntries,
+			boolean inBackground) {
 		this.name = name;
 		this.pauses = pauses;
 		this.attempts = attempts;
 		this.keepingEntries = keepingEntries;
+		this.inBackground = inBackground;
 	}
 
 	/** Names the subscription, for health, metrics and log lines. */
 	public FollowOptions named(String other) {
-		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries);
+		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries, this.inBackground);
 	}
 
 	/**
@@ -54,7 +58,8 @@ public final class FollowOptions {
 		if (first.isNegative() || first.isZero() || longest.compareTo(first) < 0) {
 			throw new IllegalArgumentException("Pauses must grow: from %s to %s".formatted(first, longest));
 		}
-		return new FollowOptions(this.name, new Backoff(first, longest), this.attempts, this.keepingEntries);
+		return new FollowOptions(this.name, new Backoff(first, longest), this.attempts, this.keepingEntries,
+				this.inBackground);
 	}
 
 	/**
@@ -68,7 +73,7 @@ public final class FollowOptions {
 		if (most < 0) {
 			throw new IllegalArgumentException("There can't be %s attempts".formatted(most));
 		}
-		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries);
+		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries, this.inBackground);
 	}
 
 	/**
@@ -80,7 +85,24 @@ public final class FollowOptions {
 	 * node itself receives a snapshot from its peers because it was down for a long time.
 	 */
 	public FollowOptions keepingEntries() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, true);
+		return new FollowOptions(this.name, this.pauses, this.attempts, true, this.inBackground);
+	}
+
+	/**
+	 * Declares that the application does not rebuild its data with this listener, which
+	 * only forwards entries, for example. The health of the node then does not wait for
+	 * the listener after a start or at an unreadable entry, and operators may trim the
+	 * entries that it has processed.
+	 */
+	public FollowOptions inBackground() {
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, true);
+	}
+
+	/**
+	 * Returns whether the listener runs {@linkplain #inBackground() in the background}.
+	 */
+	public boolean isInBackground() {
+		return this.inBackground;
 	}
 
 	/** Returns whether entries are kept for the listener. */

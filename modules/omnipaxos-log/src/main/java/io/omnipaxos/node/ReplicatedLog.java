@@ -213,14 +213,22 @@ public interface ReplicatedLog<T> {
 	 * timeout longer than deciding them. A node that does not receive the request drops
 	 * them at the next trim. A node that is sending its snapshot to another one waits, as
 	 * in {@link #snapshot}.
+	 * <p>
+	 * <b>The data is deleted permanently, including a snapshot of earlier entries.</b> A
+	 * listener that starts below the index, as after a restart, receives a
+	 * {@link LogEntry.Trimmed} instead, and no new or emptied node can catch up. To
+	 * shorten the log and keep its data, take a {@link #snapshot} instead.
 	 * @return future that completes when this node has dropped them; fails with
-	 * {@link io.omnipaxos.core.CompactionException}, or with
+	 * {@link IllegalStateException} if the log belongs to a replicated state or nodes
+	 * join it automatically, with {@link io.omnipaxos.core.CompactionException}, or with
 	 * {@link ReplicaStoppedException} if this node stopped first; then they may have been
 	 * dropped or not
 	 */
 	CompletableFuture<Void> trim(long index);
 
-	/** Drops all entries that every node has durably decided. */
+	/**
+	 * Drops all entries that every node has durably decided, like {@link #trim(long)}.
+	 */
 	CompletableFuture<Void> trim();
 
 	/**

@@ -14,6 +14,11 @@ import java.util.function.Supplier;
  * Ends when it is closed, when the listener throws an exception, and when the replica
  * stops or can't be started. Then futures fail with {@link SubscriptionEndedException} or
  * {@link ReplicaStoppedException}, and their queries were not run.
+ * <p>
+ * One thread runs the listener, the queries and the callbacks of their futures, so none
+ * of them can wait for this subscription. On that thread, {@code join()} and
+ * {@code get()} throw {@link IllegalStateException} if the future is incomplete and has
+ * no timeout. Chain futures with {@code thenCompose} instead.
  */
 public interface Subscription extends AutoCloseable {
 
@@ -22,8 +27,7 @@ public interface Subscription extends AutoCloseable {
 
 	/**
 	 * Completes once the listener has processed all entries below {@code position}. The
-	 * future completes on the subscription's thread, like that of {@link #read}: a
-	 * listener that waits for it blocks permanently.
+	 * future completes on the subscription's thread, like that of {@link #read}.
 	 * @param position index of a write, plus one, to see that write applied
 	 * @return future of the position. Fails if the subscription ends first, and with
 	 * {@link io.omnipaxos.core.LogSealedException} if the log has ended before

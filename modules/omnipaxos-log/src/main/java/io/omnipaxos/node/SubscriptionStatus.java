@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param position index of the listener's next entry
  * @param behind number of decided entries that the listener has not processed
  * @param condition whether it is running
- * @param reason what blocks it, or {@code null} while it runs
+ * @param reason what blocks it, or {@code null} while it runs. A subscription that is
+ * {@link Condition#FOLLOWING} has a reason while one call of its listener, of a query or
+ * of a callback lasts longer than the node's {@linkplain ManagedNode#tolerance()
+ * tolerance}
  * @param since when it became blocked, or {@code null} while it runs
  * @param late time since this node has seen the decision of the first entry that the
  * listener has not processed, or zero if there is none

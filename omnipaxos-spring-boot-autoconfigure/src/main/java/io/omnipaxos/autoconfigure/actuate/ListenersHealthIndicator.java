@@ -23,8 +23,8 @@ import org.springframework.boot.health.contributor.Status;
 /**
  * {@link HealthIndicator} for the listeners of a node's logs: down if a listener has
  * failed and receives nothing more, or has been waiting at an entry for a while, but not
- * if an operator has paused it, or its log has not started yet. The logs themselves are
- * healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
+ * if it is only slow, an operator has paused it, or its log has not started yet. The logs
+ * themselves are healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
  *
  * @since 0.1.0
  */
@@ -68,8 +68,9 @@ public class ListenersHealthIndicator extends AbstractHealthIndicator {
 	/** Operators need not notice a short outage of a database. */
 	private boolean isWell(SubscriptionStatus status) {
 		Instant since = status.since();
-		return since == null || status.condition() == Condition.PAUSED || (status.condition() == Condition.WAITING
-				&& Duration.between(since, Instant.now()).compareTo(this.node.tolerance()) <= 0);
+		return since == null || status.condition() == Condition.FOLLOWING || status.condition() == Condition.PAUSED
+				|| (status.condition() == Condition.WAITING
+						&& Duration.between(since, Instant.now()).compareTo(this.node.tolerance()) <= 0);
 	}
 
 }

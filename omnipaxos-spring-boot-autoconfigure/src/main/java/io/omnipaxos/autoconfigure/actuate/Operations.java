@@ -21,6 +21,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.inspect.TrimCheck;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -143,9 +144,8 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 			case "snapshot" -> awaiting("take a snapshot of " + name, () -> log.snapshot(false),
 					"The decided entries of %s are in a snapshot".formatted(name))
 				.advisedIf(reports(this.node.logs(), HealthCode.STORAGE_FULL));
-			case "trim" -> (index == null) ? invalid("'trim' needs an 'index', the first one to keep")
-					: awaiting("trim %s up to %s".formatted(name, index), () -> this.node.trim(name, index),
-							"%s begins at %s".formatted(name, index));
+			case "trim" ->
+				(index == null) ? invalid("'trim' needs an 'index', the first one to keep") : trim(log, index);
 			case "lead" -> (pid == null) ? invalid("'lead' needs a 'node', which becomes the leader")
 					: awaiting("have node %s lead %s".formatted(pid, name), () -> this.node.lead(name, new NodeId(pid)),
 							"Node %s leads %s".formatted(pid, name));
@@ -160,6 +160,14 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 			default -> invalid("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause',"
 					+ " 'resume' or 'forget', and not '" + operation + "'");
 		};
+	}
+
+	private Operation<OperationAnswer> trim(ReplicatedLog<?> log, long index) {
+		return awaiting("trim %s up to %s".formatted(log.name(), index),
+				() -> TrimCheck.objection(log, index)
+					.map((reason) -> CompletableFuture.<Void>failedFuture(new IllegalStateException(reason)))
+					.orElseGet(() -> this.node.trim(log.name(), index)),
+				"%s begins at %s".formatted(log.name(), index));
 	}
 
 	private Operation<OperationAnswer> ofListener(ReplicatedLog<?> log, String operation, String listener) {

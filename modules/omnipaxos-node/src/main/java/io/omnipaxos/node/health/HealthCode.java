@@ -58,7 +58,9 @@ public enum HealthCode {
 	/** The node prepares to lead. */
 	BECOMING_LEADER(Status.DOWN, "This node is becoming the leader"),
 
-	/** The node fetches entries that others have decided. */
+	/**
+	 * The node fetches entries that others have decided, or its listeners replay them.
+	 */
 	CATCHING_UP(Status.DOWN, "This node is catching up"),
 
 	/** The node can't catch up. */
@@ -96,7 +98,7 @@ public enum HealthCode {
 	/** A replicated state needs an operator. */
 	STATE_FAILED(Status.DOWN, "%s"),
 
-	/** A replicated state waits at a command of a newer version. */
+	/** A replicated state or a listener waits at an entry of a newer version. */
 	UPGRADE_NEEDED(Status.DOWN, "%s"),
 
 	/** Snapshots fail, so the log keeps growing. */

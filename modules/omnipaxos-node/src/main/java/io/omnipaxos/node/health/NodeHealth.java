@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says whether a node can serve, and if not, why. It can if every log can decide and is
- * up to date, and every replicated state has applied its log. Once a log was healthy, a
- * problem has to last for the node's {@linkplain OmniPaxosNode#tolerance() tolerance}, so
- * that an election is not reported. Thread-safe; no method waits.
+ * up to date, and its replicated state or its listeners have replayed it. Once a log was
+ * healthy, a problem has to last for the node's {@linkplain OmniPaxosNode#tolerance()
+ * tolerance}, so that an election is not reported. Thread-safe; no method waits.
  * <p>
  * Without Spring Boot, do this after the node has started: <pre class="code">
  * NodeHealth health = new NodeHealth(node);
@@ -43,7 +43,9 @@ public final class NodeHealth {
 	private final Map<String, LogHealth> logs = new ConcurrentHashMap<>();
 
 	/** States by the names of their logs. */
-	private final Map<String, StateHealthCheck> states = new ConcurrentHashMap<>();
+	private final Map<String, Replicated<?>> states = new ConcurrentHashMap<>();
+
+	private final Map<String, ReplayCheck> replays = new ConcurrentHashMap<>();
 
 	/** When logs were last found to wait for an upgrade, by their names. */
 	private final Map<String, Long> awaitedAt = new ConcurrentHashMap<>();
@@ -71,7 +73,7 @@ public final class NodeHealth {
 	 * created on the node are included anyway.
 	 */
 	public void include(Replicated<?> state) {
-		this.states.putIfAbsent(state.log().name(), new StateHealthCheck(state));
+		this.states.putIfAbsent(state.log().name(), state);
 	}
 
 	/** Returns how often {@link #check()} is to be called: once per heartbeat round. */
@@ -96,9 +98,7 @@ public final class NodeHealth {
 				watch.excuse();
 			}
 			watch.check();
-			if (this.states.containsKey(log.name())) {
-				reason(log);
-			}
+			reason(log);
 		}
 	}
 
@@ -179,18 +179,27 @@ public final class NodeHealth {
 	}
 
 	/**
-	 * Returns why a log or its state is not available. If both are, returns what needs
-	 * attention, or {@code null}.
+	 * Returns why a log, its state or its listeners are not available. If all are,
+	 * returns what needs attention, or {@code null}.
 	 */
 	public @Nullable HealthReason reason(ReplicatedLog<?> log) {
 		Throwable failure = this.node.failure(log.name());
 		HealthReason reason = (failure != null) ? HealthReason.of(failure) : reasonAgainstLog(log);
-		StateHealthCheck state = this.states.get(log.name());
-		HealthReason further = (state != null) ? state.reason(reason == null && !isAwaited(log)) : null;
+		HealthReason further = reasonAgainstReplay(log, reason == null && !isAwaited(log));
 		if (reason == null && (further == null || !further.code().isDown())) {
 			reason = notice(log);
 		}
 		return (reason != null) ? reason : (further != null) ? further : lostWrites(log);
+	}
+
+	private @Nullable HealthReason reasonAgainstReplay(ReplicatedLog<?> log, boolean healthy) {
+		ReplayCheck replay = this.replays.computeIfAbsent(log.name(),
+				(name) -> new ReplayCheck(this.tolerance, this.clock));
+		Replicated<?> state = this.states.get(log.name());
+		if (state != null) {
+			return replay.reason(state, healthy);
+		}
+		return (log instanceof DefaultReplicatedLog<?> own) ? replay.reason(own, healthy) : null;
 	}
 
 	private @Nullable HealthReason lostWrites(ReplicatedLog<?> log) {

@@ -489,7 +489,7 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 
 	@Override
 	public StateStatus status() {
-		return new StateHealth(this, this.log, this.comparisons, this.snapshots, this.clock).status();
+		return new StateHealth(this, this.log, this.comparisons, this.clock).status();
 	}
 
 	@Override

@@ -14,11 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param state the state
  * @param log its log
  * @param comparisons comparisons with the other nodes
- * @param snapshots snapshots of the state
  * @param clock clock of the cluster
  */
-record StateHealth(LiveState<?> state, DefaultReplicatedLog<?> log, Comparisons comparisons,
-		StateSnapshots<?> snapshots, ClusterClock clock) {
+record StateHealth(LiveState<?> state, DefaultReplicatedLog<?> log, Comparisons comparisons, ClusterClock clock) {
 
 	StateStatus status() {
 		Trouble reason = this.state.trouble();
@@ -43,7 +41,7 @@ record StateHealth(LiveState<?> state, DefaultReplicatedLog<?> log, Comparisons 
 			return new StateStatus(applied, Condition.FAILED, doubt);
 		}
 		return Stream
-			.of(running(applied, this.snapshots.problem(this.log), Warning.SNAPSHOT_FAILED),
+			.of(running(applied, this.log.snapshotProblem(), Warning.SNAPSHOT_FAILED),
 					running(applied, this.state.machine().open().problem(), Warning.EFFECT_BEHIND),
 					running(applied, this.clock.problem(this.state.time()), Warning.CLOCK_OFF))
 			.filter((status) -> status.problem() != null)

@@ -82,9 +82,6 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 
 	private boolean lackedCopy;
 
-	/** Why the last snapshot has failed. */
-	private volatile @Nullable String failure;
-
 	/**
 	 * Time of the last snapshot that was created from commands. For the thread that
 	 * creates them.
@@ -172,30 +169,6 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 
 	@Override
 	public State stateAt(long index, @Nullable Path scratch) {
-		try {
-			State state = newStateAt(index, scratch);
-			this.failure = null;
-			return state;
-		}
-		catch (RuntimeException ex) {
-			Throwable cause = (ex instanceof CompletionException && ex.getCause() != null) ? ex.getCause() : ex;
-			this.failure = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
-			throw ex;
-		}
-	}
-
-	/**
-	 * Returns why the log has at least twice its intended length, or {@code null} if it
-	 * is shorter, or snapshots work.
-	 */
-	@Nullable String problem(DefaultReplicatedLog<?> log) {
-		String reason = this.failure;
-		long length = log.indexes().decided() - log.indexes().compacted();
-		return (reason != null && length / 2 >= log.snapshotEvery())
-				? "Snapshots fail, so the log keeps growing, and has %s entries: %s".formatted(length, reason) : null;
-	}
-
-	private State newStateAt(long index, @Nullable Path scratch) {
 		Source<S> from = Objects.requireNonNull(this.source,
 				"No node uses this state: StateType.on(node) was not called");
 		if (this.sizeAtStop > 0) {

@@ -141,7 +141,7 @@ public final class Projections implements SmartLifecycle {
 		}
 		ReplicatedLog<?> log = (ReplicatedLog<?>) source;
 		this.sources.snapshotsOf(log).ifPresent(methods::checkStartOver);
-		return follow(log, settings, methods, positions, options.keepingEntries());
+		return follow(log, settings, methods, positions, options.keepingEntries().inBackground());
 	}
 
 	private <T> Source follow(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,

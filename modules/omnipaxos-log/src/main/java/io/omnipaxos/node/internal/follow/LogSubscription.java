@@ -30,7 +30,6 @@ import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.internal.follow.RetryingListener.HoldUp;
 import io.omnipaxos.node.internal.follow.SubscriptionFeed.Step;
 import io.omnipaxos.node.internal.log.DecidedTap;
-import io.omnipaxos.node.internal.log.IndexWaiters.Waiter;
 import io.omnipaxos.node.internal.log.Interruptions;
 import io.omnipaxos.node.internal.log.PatientLog;
 import io.omnipaxos.node.internal.log.ReplicaView;
@@ -76,7 +75,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final Object key = new Object();
 
-	private final boolean keeping;
+	private final FollowOptions options;
+
+	private final CurrentCall call = new CurrentCall();
 
 	private volatile boolean tooFarBehind;
 
@@ -110,13 +111,13 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 			Function<LogEntry<Payload>, LogEntry<T>> mapper, Supplier<CompletableFuture<Long>> barriers,
 			Consumer<LogSubscription<T>> onEnd, ThreadFactory threads) {
 		this.position = from;
-		this.keeping = options.isKeepingEntries();
+		this.options = options;
 		this.state = (listener instanceof PieceListener<T> pieces) ? pieces : null;
 		this.followingState = listener instanceof StateFollower<T>;
 		this.feed = this.followingState ? SubscriptionFeed.ofEvents()
 				: SubscriptionFeed.ofEntries((this.state != null) ? this.state::isAwaited : () -> true);
 		this.listener = new RetryingListener<>(log, mapper, listener, Subscriptions.named(options, listener), this.feed,
-				() -> view().status().connectivity().leader());
+				this.call, () -> view().status().connectivity().leader());
 		this.barriers = barriers;
 		this.onEnd = onEnd;
 		this.thread = threads.newThread(this::run);
@@ -282,7 +283,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		finally {
 			if (this.state != null) {
-				this.state.pieceTaken(this.position);
+				this.call.make(this.state::pieceTaken, this.position);
 			}
 		}
 	}
@@ -353,6 +354,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		HoldUp failed = this.end;
 		HoldUp holdUp = (failed != null) ? failed : this.listener.holdUp();
 		ReplicaView view = this.source;
+		// An effect waits on this thread while another node runs it.
+		if (holdUp.reason() == null && view != null && !this.followingState) {
+			holdUp = this.call.holdUp(this.position, view.tolerance());
+		}
 		long decided = (view != null) ? view.indexes().decided() : 0;
 		return new SubscriptionStatus(name(), this.position, 0, holdUp.condition(), holdUp.reason(), holdUp.since(),
 				this.lateness.late())
@@ -371,7 +376,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public <R> CompletableFuture<R> read(Supplier<R> query) {
-		CompletableFuture<R> result = new CompletableFuture<>();
+		CompletableFuture<R> result = new QueryFuture<>(this.thread);
 		if (this.waiters.admit(result)) {
 			this.feed.addQuery(result);
 			CompletableFuture<Long> barrier = this.barriers.get();
@@ -380,7 +385,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 					result.completeExceptionally(refusal);
 				}
 				else {
-					this.feed.add(new QueryWaiter<>(index, query, result));
+					this.feed.add(new QueryWaiter<>(index, query, result, this.call));
 				}
 			});
 			// A caller that gives up no longer needs the barrier. Without a quorum,
@@ -392,9 +397,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public <R> CompletableFuture<R> read(long position, Supplier<R> query) {
-		CompletableFuture<R> result = new CompletableFuture<>();
+		CompletableFuture<R> result = new QueryFuture<>(this.thread);
 		if (this.waiters.admit(result)) {
-			this.feed.add(new QueryWaiter<>(position, query, result));
+			this.feed.add(new QueryWaiter<>(position, query, result, this.call));
 		}
 		return result;
 	}
@@ -426,7 +431,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns whether entries are kept for the listener, and says when no longer. */
 	boolean keepsEntries(long decided, long limit) {
-		if (!this.keeping) {
+		if (!this.options.isKeepingEntries()) {
 			return false;
 		}
 		boolean within = decided - this.position <= limit;
@@ -442,6 +447,15 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	String name() {
 		return this.listener.name();
+	}
+
+	boolean isInBackground() {
+		return this.options.isInBackground();
+	}
+
+	/** Returns why the next entry has been unreadable for a time, or {@code null}. */
+	public @Nullable String unreadable(Duration atLeast) {
+		return this.listener.unreadable(atLeast);
 	}
 
 	/** Others may rely on what the state does. */
@@ -466,33 +480,6 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	public boolean isClosed() {
 		return this.feed.ended() != null;
-	}
-
-	/** Runs a query once the listener has reached an index. */
-	private record QueryWaiter<R>(long index, Supplier<R> query, CompletableFuture<R> result) implements Waiter {
-
-		@Override
-		public boolean isDone() {
-			return this.result.isDone();
-		}
-
-		@Override
-		public void reached(long position) {
-			try {
-				this.result.complete(this.query.get());
-			}
-			// An exception of the query is its result, and does not affect the
-			// subscription.
-			catch (Throwable ex) {
-				this.result.completeExceptionally(ex);
-			}
-		}
-
-		@Override
-		public void failed(RuntimeException reason) {
-			this.result.completeExceptionally(reason);
-		}
-
 	}
 
 }

@@ -53,16 +53,21 @@ final class RetryingListener<T> {
 
 	private final SubscriptionFeed feed;
 
+	private final CurrentCall current;
+
 	private final BooleanSupplier hasLeader;
 
 	/** Why the next entry is retried after a pause. */
 	private volatile @Nullable HoldUp waiting;
 
+	/** Whether the next entry can't be read. */
+	private volatile boolean unreadable;
+
 	/** Why the subscription is stopped until an operator resumes it. */
 	private volatile @Nullable HoldUp paused;
 
 	RetryingListener(String log, Function<LogEntry<Payload>, LogEntry<T>> mapper, LogListener<T> listener,
-			FollowOptions options, SubscriptionFeed feed, BooleanSupplier hasLeader) {
+			FollowOptions options, SubscriptionFeed feed, CurrentCall current, BooleanSupplier hasLeader) {
 		this.name = Objects.requireNonNull(options.name());
 		this.log = log;
 		this.mapper = mapper;
@@ -72,6 +77,7 @@ final class RetryingListener<T> {
 		this.pauses = new Backoff(Objects.requireNonNullElse(options.firstPause(), Duration.ZERO),
 				options.longestPause());
 		this.feed = feed;
+		this.current = current;
 		this.hasLeader = hasLeader;
 	}
 
@@ -84,6 +90,14 @@ final class RetryingListener<T> {
 	HoldUp holdUp() {
 		HoldUp reason = this.paused;
 		return (reason != null) ? reason : Objects.requireNonNullElse(this.waiting, HoldUp.NONE);
+	}
+
+	/** An operator who has paused the listener has accepted that it falls behind. */
+	@Nullable String unreadable(Duration atLeast) {
+		HoldUp reason = holdUp();
+		Instant since = reason.since();
+		return (this.unreadable && reason.condition() == Condition.WAITING && since != null
+				&& !since.plus(atLeast).isAfter(Instant.now())) ? reason.reason() : null;
 	}
 
 	/**
@@ -116,6 +130,7 @@ final class RetryingListener<T> {
 					logger.error("Listeners wait, because {}. If a newer version has written it, upgrade this node."
 							+ " If its type has changed, make it read the previous form", reason);
 					this.waiting = new HoldUp(Condition.WAITING, reason, Instant.now());
+					this.unreadable = true;
 					this.feed.holdUp(new EntryUnreadableException("The subscription waits, because " + reason, ex),
 							position);
 				}
@@ -133,7 +148,7 @@ final class RetryingListener<T> {
 		boolean leaderless = false;
 		while (mayGoOn(position)) {
 			try {
-				call.accept(element);
+				this.current.make(call, element);
 				goesOn();
 				return true;
 			}
@@ -233,6 +248,7 @@ final class RetryingListener<T> {
 			this.paused = new HoldUp(Condition.PAUSED, "an operator has paused it", Instant.now());
 		}
 		else if (this.paused != null) {
+			this.unreadable = false;
 			this.waiting = null;
 			this.paused = null;
 			this.feed.goOn();
@@ -241,6 +257,7 @@ final class RetryingListener<T> {
 
 	private void goesOn() {
 		if (this.waiting != null) {
+			this.unreadable = false;
 			this.waiting = null;
 			this.feed.goOn();
 			logger.info("Log {}: the listener {} continues", this.log, this.name);

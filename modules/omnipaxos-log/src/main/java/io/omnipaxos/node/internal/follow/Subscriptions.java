@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of a log: those that have not ended, started or not, and until they
@@ -46,6 +47,8 @@ public final class Subscriptions<T> {
 
 	private final List<Consumer<String>> observersOfEnds = new ArrayList<>();
 
+	private volatile @Nullable String replaying;
+
 	/** Names a subscription after the class of its listener, unless it has a name. */
 	public static FollowOptions named(FollowOptions options, Object listener) {
 		// The class name of a lambda is that of its enclosing class, with a suffix.
@@ -55,7 +58,23 @@ public final class Subscriptions<T> {
 
 	public synchronized void add(LogSubscription<T> subscription) {
 		this.open.add(subscription);
+		if (this.replaying == null && subscription.position() == 0 && !subscription.isInBackground()) {
+			this.replaying = subscription.name();
+		}
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
+	}
+
+	/**
+	 * Returns the name of a listener that needs the whole log, or {@code null}. It may
+	 * have ended, but the application will start it again.
+	 */
+	public @Nullable String replaying() {
+		return this.replaying;
+	}
+
+	/** Returns the subscriptions from whose listeners the node serves its callers. */
+	public List<LogSubscription<T>> inForeground() {
+		return this.open.stream().filter((subscription) -> !subscription.isInBackground()).toList();
 	}
 
 	/**

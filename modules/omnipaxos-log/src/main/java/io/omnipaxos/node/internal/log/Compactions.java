@@ -28,7 +28,8 @@ public final class Compactions {
 
 	private @Nullable CompactionRequest<Boolean> renewal;
 
-	private volatile boolean neededByNewNodes;
+	/** Why the log must stay complete, or {@code null} if it may be trimmed. */
+	private volatile @Nullable String neededBecause;
 
 	/**
 	 * Creates the compactions of a log.
@@ -38,16 +39,17 @@ public final class Compactions {
 		this.inbox = inbox;
 	}
 
-	/** Refuses trims, because nodes without the log may join at any time. */
-	public void keepForNewNodes() {
-		this.neededByNewNodes = true;
+	/** Refuses all trims from now on, for a reason that completes "because". */
+	public void refuseTrims(String reason) {
+		this.neededBecause = reason;
 	}
 
 	/** Drops what all nodes have decided, up to an index or as far as that goes. */
 	public CompletableFuture<Void> trim(@Nullable Long index) {
-		if (this.neededByNewNodes) {
+		String reason = this.neededBecause;
+		if (reason != null) {
 			return CompletableFuture.failedFuture(new IllegalStateException(
-					"The log can't be trimmed, because each node that joins needs all of it. Take snapshots instead"));
+					"The log can't be trimmed, because %s. Take snapshots instead".formatted(reason)));
 		}
 		return ask((core) -> core.trim(index), this.trims::add);
 	}

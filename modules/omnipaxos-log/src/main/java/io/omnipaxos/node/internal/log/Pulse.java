@@ -35,6 +35,10 @@ public final class Pulse {
 		return tick.multipliedBy((long) TOLERATED_ELECTION_TIMEOUTS * config.server().electionTickTimeout());
 	}
 
+	Duration tolerance() {
+		return this.tolerance;
+	}
+
 	void beat() {
 		this.beatAt.setRelease(System.nanoTime());
 	}

@@ -2,7 +2,9 @@ package io.omnipaxos.node.internal.log;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -92,6 +94,9 @@ public final class RegularSnapshots {
 	 */
 	private CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
 
+	/** Why the last request has failed, or {@code null} if it has not. */
+	private volatile @Nullable String failure;
+
 	/**
 	 * Creates the snapshots of a log.
 	 * @param every number of entries between two of them, at most
@@ -142,8 +147,20 @@ public final class RegularSnapshots {
 	}
 
 	/** Returns the present number of entries between two snapshots. For any thread. */
-	public long interval() {
+	private long interval() {
 		return Math.max(this.least, Math.min(this.every.getAsLong(), this.fitting));
+	}
+
+	/**
+	 * Returns why the log has at least twice its intended length, or {@code null} if it
+	 * is shorter, or snapshots work. For any thread.
+	 */
+	public @Nullable String problem() {
+		String reason = this.failure;
+		LogIndexes indexes = this.replica.view().indexes();
+		long length = indexes.decided() - indexes.compacted();
+		return (reason != null && length / 2 >= interval())
+				? "Snapshots fail, so the log keeps growing, and has %s entries: %s".formatted(length, reason) : null;
 	}
 
 	public void tick() {
@@ -216,7 +233,13 @@ public final class RegularSnapshots {
 	}
 
 	private void tell(@Nullable Throwable failure) {
-		if (failure != null && !(failure instanceof ReplicaStoppedException)) {
+		if (failure == null) {
+			this.failure = null;
+		}
+		else if (!(failure instanceof ReplicaStoppedException)) {
+			Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
+					? failure.getCause() : failure;
+			this.failure = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
 			logger.warn("Log {}: the snapshot has failed. It is tried again after {} more entries at the latest",
 					this.log, interval(), failure);
 		}

@@ -178,6 +178,11 @@ public final class ReplicaView {
 		return this.pulse.writing();
 	}
 
+	/** Returns how long a thread of the log may be blocked before that is reported. */
+	public Duration tolerance() {
+		return this.pulse.tolerance();
+	}
+
 	/** Returns how long the thread has been blocked, zero if it is not. */
 	public Duration heldUp() {
 		return this.stopped ? Duration.ZERO : this.pulse.heldUp();

@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.LogEntry;
@@ -35,6 +34,7 @@ import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.LogSubscription;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.log.PendingAppend;
+import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.Room;
@@ -104,13 +104,14 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 		return this.config;
 	}
 
-	void takesSnapshotsEvery(LongSupplier entries) {
-		this.life.snapshotEvery = entries;
+	void takes(RegularSnapshots snapshots) {
+		this.life.snapshots = snapshots;
 	}
 
-	/** Returns after how many entries the next regular snapshot is due, if any is. */
-	public long snapshotEvery() {
-		return this.life.snapshotEvery.getAsLong();
+	/** Returns why the log grows although it takes regular snapshots, or {@code null}. */
+	public @Nullable String snapshotProblem() {
+		RegularSnapshots snapshots = this.life.snapshots;
+		return (snapshots != null) ? snapshots.problem() : null;
 	}
 
 	public @Nullable Replica replica() {

@@ -1,8 +1,7 @@
 package io.omnipaxos.node.internal.server;
 
-import java.util.function.LongSupplier;
-
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.release.Release;
@@ -24,7 +23,7 @@ final class LogLife {
 	/** There will be no replica. */
 	boolean abandoned;
 
-	volatile LongSupplier snapshotEvery = () -> Long.MAX_VALUE;
+	volatile @Nullable RegularSnapshots snapshots;
 
 	volatile Release.Source releases = () -> Release.PREVIOUS;
 

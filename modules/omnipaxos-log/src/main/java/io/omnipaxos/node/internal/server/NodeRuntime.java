@@ -304,7 +304,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), this.releases));
 		this.vote.check(this.config.server().pid(), this.storage.storageId());
 		if (this.voters != null || this.fixedVoters != null) {
-			opened.values().forEach((replica) -> replica.compactions().keepForNewNodes());
+			opened.values().forEach((log) -> log.compactions().refuseTrims("each node that joins needs all of it"));
 		}
 		List<Runnable> snapshots = regularSnapshots();
 		Maintenance upkeep = new Maintenance(this.config.server(), opened);

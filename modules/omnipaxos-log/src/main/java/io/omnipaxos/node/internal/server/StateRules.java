@@ -10,6 +10,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Erasure;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
+import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.log.StateKeeper;
 import io.omnipaxos.node.internal.log.TemporaryFiles;
@@ -87,7 +88,7 @@ public final class StateRules {
 
 	/**
 	 * Returns what a started log has to do at each tick, which is nothing if it takes no
-	 * snapshots.
+	 * snapshots. The log of a state is only shortened by these, and never by a trim.
 	 * @param room bytes that its entries may take
 	 */
 	List<Runnable> stepsOf(DefaultReplicatedLog<?> log, long room, boolean inMemory) {
@@ -96,9 +97,13 @@ public final class StateRules {
 			return List.of();
 		}
 		StateKeeper<?, ?> keeper = StateKeeper.of(log.type());
-		RegularSnapshots regular = new RegularSnapshots(log.name(), Objects.requireNonNull(log.replica()), interval,
-				room, (this.every == null) ? keeper : null, () -> keeper == null || isResponsible(log));
-		log.takesSnapshotsEvery(regular::interval);
+		Replica replica = Objects.requireNonNull(log.replica());
+		if (keeper != null) {
+			replica.compactions().refuseTrims("its replicated state is loaded from it");
+		}
+		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room,
+				(this.every == null) ? keeper : null, () -> keeper == null || isResponsible(log));
+		log.takes(regular);
 		return (keeper == null) ? List.of(regular::tick) : List.of(regular::tick,
 				new Erasure(log, keeper, this.eraseWithin, inMemory, () -> isResponsible(log))::tick);
 	}

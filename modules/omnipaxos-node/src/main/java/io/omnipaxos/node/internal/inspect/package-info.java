@@ -1,5 +1,6 @@
 /**
- * What the console is told about locks and effects. It is not part of the API.
+ * What the endpoint and the console are told about locks, effects and trims. It is not
+ * part of the API.
  */
 @NullMarked
 package io.omnipaxos.node.internal.inspect;
