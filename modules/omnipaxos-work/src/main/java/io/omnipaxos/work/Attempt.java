@@ -3,6 +3,8 @@ package io.omnipaxos.work;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -19,6 +21,7 @@ import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.Unwind.Why;
+import io.omnipaxos.work.internal.AdvisedJob;
 import io.omnipaxos.work.internal.Claimant;
 import io.omnipaxos.work.internal.PlainCommits;
 import org.jspecify.annotations.Nullable;
@@ -184,7 +187,7 @@ final class Attempt {
 	private @Nullable Object run(Type type, StepCall<?> step) {
 		String json;
 		try {
-			json = callWatched(() -> callTraced(() -> write(type, call(step))));
+			json = callWatched(() -> callTraced(type, () -> call(step)));
 		}
 		catch (Unstorable ex) {
 			throw unstorable(Objects.requireNonNull(ex.getCause()));
@@ -225,9 +228,6 @@ final class Attempt {
 	}
 
 	private @Nullable String write(Type type, @Nullable Object result) {
-		if (this.transaction != null) {
-			this.transaction.flush();
-		}
 		try {
 			String json = this.journal.values().writeResult(type, result);
 			if (json != null) {
@@ -244,11 +244,37 @@ final class Attempt {
 		}
 	}
 
-	private @Nullable String callTraced(Callable<@Nullable String> step) throws Exception {
+	private @Nullable String callTraced(Type type, Callable<@Nullable Object> code) throws Exception {
 		Snapshot work = this.journal.work;
 		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(),
-				() -> (this.transaction != null) ? this.transaction.call(this.options.isolation(), step)
-						: callPlain(step));
+				() -> (this.transaction != null) ? callTransactional(this.transaction, type, code)
+						: callPlain(() -> write(type, code.call())));
+	}
+
+	private @Nullable String callTransactional(StepTransaction transaction, Type type, Callable<@Nullable Object> code)
+			throws Exception {
+		AdvisedJob advice = JobStep.adviceOf(this.journal.method);
+		if (advice == null) {
+			return commit(transaction, type, code);
+		}
+		return write(type, advice.call(code, (method) -> {
+			List<@Nullable Object> results = new ArrayList<>();
+			String json = commit(transaction, type, () -> {
+				results.add(0, method.call());
+				return results.get(0);
+			});
+			// The method is not called if an earlier attempt has committed.
+			return results.isEmpty() ? this.journal.values().read(type, json) : results.get(0);
+		}));
+	}
+
+	private @Nullable String commit(StepTransaction transaction, Type type, Callable<@Nullable Object> code)
+			throws Exception {
+		return transaction.call(this.options.isolation(), () -> {
+			Object result = code.call();
+			transaction.flush();
+			return write(type, result);
+		});
 	}
 
 	private @Nullable String callPlain(Callable<@Nullable String> step) throws Exception {
@@ -272,7 +298,10 @@ final class Attempt {
 			if (this.transaction == null || !this.transaction.mayHaveCommitted()) {
 				throw ex;
 			}
-			return this.transaction.awaitOutcome(this.branch).orElseThrow(() -> ex).json();
+			String json = this.transaction.awaitOutcome(this.branch).orElseThrow(() -> ex).json();
+			logger.warn("The step '{}' of the workflow '{}' has committed, so it is done despite this exception",
+					ForeignText.of(this.name), this.journal.work.label(), ex);
+			return json;
 		}
 		finally {
 			this.branch.step = null;

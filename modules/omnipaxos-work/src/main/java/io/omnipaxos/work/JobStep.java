@@ -3,6 +3,7 @@ package io.omnipaxos.work;
 import java.lang.reflect.Type;
 import java.util.function.UnaryOperator;
 
+import io.omnipaxos.work.internal.AdvisedJob;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 
@@ -16,6 +17,12 @@ record JobStep(int attempts, UnaryOperator<Steps> options) {
 
 	/** The name is stored, so it must not change. */
 	static final String NAME = "run";
+
+	/** Returns the advice around the transaction of a job, if it has any. */
+	static @Nullable AdvisedJob adviceOf(BeanMethod method) {
+		JobStep job = method.job();
+		return (job != null && job.options instanceof AdvisedJob advised) ? advised : null;
+	}
 
 	@Nullable Object run(Steps steps, Type result, StepCall<@Nullable Object> job) {
 		Steps limited = (this.attempts > 0) ? steps.attempts(this.attempts) : steps;

@@ -1,10 +1,13 @@
 package io.omnipaxos.work;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 import io.omnipaxos.node.wire.ForeignText;
@@ -35,7 +38,13 @@ final class StepTransaction {
 
 	private final String name;
 
-	private final String key;
+	private final String stepKey;
+
+	/** The key of the latest transaction. */
+	private volatile String key;
+
+	/** Advice may call a job several times, as once for each tenant. */
+	private final AtomicInteger commits = new AtomicInteger();
 
 	private boolean abandoned;
 
@@ -45,11 +54,19 @@ final class StepTransaction {
 		this.journal = journal;
 		this.transactions = Objects.requireNonNull(journal.host.setup().transactions);
 		this.name = name;
+		this.stepKey = key;
 		this.key = key;
 	}
 
-	/** Only a run that was interrupted leaves the outcome of a transaction open. */
+	/**
+	 * Only a run that was interrupted leaves the outcome of a transaction open. The
+	 * advice of a job runs again instead, because it may choose the database, or have
+	 * further calls to make.
+	 */
 	static boolean isInDoubt(Journal journal, String name, @Nullable Step known) {
+		if (JobStep.adviceOf(journal.method) != null && !journal.isCancelling()) {
+			return false;
+		}
 		return journal.work.starts() != null && journal.host.isHeld() && journal.host.setup().transactions != null
 				&& ((known != null) ? !known.hasEnded() : !journal.work.steps().containsKey(name));
 	}
@@ -85,8 +102,13 @@ final class StepTransaction {
 			return json;
 		};
 		String id = this.journal.work.id();
-		return (isolation != null) ? this.transactions.once(id, this.key, isolation, checked)
+		this.key = (this.commits.get() == 0) ? this.stepKey
+				: UUID.nameUUIDFromBytes((this.stepKey + "/" + this.commits).getBytes(StandardCharsets.UTF_8))
+					.toString();
+		String json = (isolation != null) ? this.transactions.once(id, this.key, isolation, checked)
 				: this.transactions.once(id, this.key, checked);
+		this.commits.incrementAndGet();
+		return json;
 	}
 
 	/** Rolls a transaction back whose step has ignored the interrupt, as JDBC does. */

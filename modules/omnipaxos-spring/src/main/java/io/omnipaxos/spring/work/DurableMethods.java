@@ -91,8 +91,8 @@ public final class DurableMethods implements SmartInitializingSingleton, SmartLi
 						"%s can't be called through the bean's proxy, which only has the bean's interfaces. Set 'spring.aop.proxy-target-class' to true"
 							.formatted(method));
 			}
-			UnaryOperator<Steps> options = isTransactional(found) ? new JobTransactions(this.beans).optionsOf(found)
-					: UnaryOperator.identity();
+			UnaryOperator<Steps> options = isTransactional(found)
+					? new JobTransactions(this.beans).optionsOf(found, bean) : UnaryOperator.identity();
 			this.names.put(Map.entry(found.type(), method),
 					this.runners.getObject().add(bean, found.type(), method, options));
 		}

@@ -2,11 +2,15 @@ package io.omnipaxos.spring.work;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 import io.omnipaxos.spring.internal.AnnotatedMethod;
+import io.omnipaxos.spring.internal.OuterAdvice;
 import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
 import io.omnipaxos.work.Steps;
+import io.omnipaxos.work.internal.AdvisedJob;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -37,7 +41,7 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 	 * Returns what sets the options.
 	 * @throws IllegalStateException if the job could not change tables exactly once
 	 */
-	UnaryOperator<Steps> optionsOf(AnnotatedMethod job) {
+	UnaryOperator<Steps> optionsOf(AnnotatedMethod job, Object bean) {
 		AnnotationTransactionAttributeSource source = new AnnotationTransactionAttributeSource(false);
 		source.setEmbeddedValueResolver(new EmbeddedValueResolver(this.beans));
 		TransactionAttribute declared = source.getTransactionAttribute(job.method(), job.type());
@@ -53,11 +57,14 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 		check(job, declared);
 		int isolation = declared.getIsolationLevel();
 		int timeout = declared.getTimeout();
-		return (steps) -> {
+		UnaryOperator<Steps> options = (steps) -> {
 			Steps timed = (timeout > 0) ? steps.timeout(Duration.ofSeconds(timeout)) : steps;
 			return (isolation != TransactionDefinition.ISOLATION_DEFAULT) ? timed.inTransaction(isolation)
 					: timed.inTransaction();
 		};
+		return OuterAdvice.of(this.beans, bean, job)
+			.<UnaryOperator<Steps>>map((advice) -> new Advised(options, advice))
+			.orElse(options);
 	}
 
 	private void check(AnnotatedMethod job, TransactionAttribute declared) {
@@ -81,6 +88,21 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 
 	private static IllegalStateException refusal(AnnotatedMethod job, String reason) {
 		return new IllegalStateException("The job %s %s".formatted(job.method(), reason));
+	}
+
+	private record Advised(UnaryOperator<Steps> options,
+			OuterAdvice advice) implements UnaryOperator<Steps>, AdvisedJob {
+
+		@Override
+		public Steps apply(Steps steps) {
+			return this.options.apply(steps);
+		}
+
+		@Override
+		public @Nullable Object call(Callable<@Nullable Object> bean, Transaction transaction) throws Exception {
+			return this.advice.call(bean, transaction::run);
+		}
+
 	}
 
 }

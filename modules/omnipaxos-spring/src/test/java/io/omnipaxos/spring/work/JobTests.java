@@ -20,6 +20,7 @@ import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus.State;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,9 +28,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.aop.Advisor;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
@@ -144,6 +152,79 @@ class JobTests {
 	}
 
 	@Test
+	void adviceRunsAroundTheTransactionAndGetsTheResultOfTheJob() throws IOException {
+		assertThat(resultWith((call) -> isInTransaction() + " " + call.proceed() + " " + rows()))
+			.isEqualTo("false true [call 1]");
+		assertThat(this.jdbc.sql("SELECT content FROM omnipaxos_work_step").query(String.class).single())
+			.contains("true");
+
+		this.context.getBean(Guarded.class).bill(0);
+		assertThat(rows()).containsExactly("call 1", "call 2");
+	}
+
+	@Test
+	void adviceThatSwallowsAnExceptionDoesNotMakeTheJobDone() {
+		start(Guarded.class, (call) -> {
+			try {
+				return call.proceed();
+			}
+			catch (IOException ex) {
+				return "swallowed";
+			}
+		});
+		String id = this.work.enqueue(Guarded::bill, 1).join();
+
+		assertThatThrownBy(() -> this.work.result(id, String.class).join()).hasMessageContaining("No invoice");
+		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void adviceMaySkipTheJob() {
+		assertThat(resultWith((call) -> "skipped")).isEqualTo("skipped");
+		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void aJobThatHasCommittedIsDoneAlthoughItsAdviceThrows() {
+		assertThat(resultWith((call) -> {
+			throw new IllegalStateException("After " + call.proceed());
+		})).isEqualTo("true");
+		assertThat(rows()).containsExactly("call 1");
+	}
+
+	@Test
+	void eachCallThatAdviceMakesCommitsOnce() {
+		start(Guarded.class,
+				(call) -> ((ProxyMethodInvocation) call).invocableClone().proceed() + " " + call.proceed());
+		String id = this.work.enqueue(Guarded::bill, 2).join();
+		assertThatThrownBy(() -> this.work.result(id, String.class).join()).hasMessageContaining("No invoice");
+		this.work.retry(id).join();
+
+		assertThat(this.work.result(id, String.class).join()).isEqualTo("true true");
+		assertThat(rows()).containsExactly("call 1", "call 3");
+	}
+
+	@Test
+	void aWorkflowKeepsTheAdviceOfAMethodOutsideByCallingItInAPlainStepOrAsAChild() {
+		this.context.register(Caller.class);
+		start(Guarded.class, (call) -> isInTransaction() + " " + call.proceed());
+		this.work.start("caller", Caller::run, "x").join();
+
+		assertThat(this.work.result("caller", String.class).join()).isEqualTo("false true, false true");
+	}
+
+	@Test
+	void theNextInstanceOfAScopedBeanHasItsAdviceOutsideToo() {
+		this.context.getBeanFactory().registerScope("thread", new SimpleThreadScope());
+
+		start(Scoped.class, (call) -> isInTransaction() + " " + call.proceed());
+
+		assertThat(this.work.result(this.work.enqueue(Scoped::bill, 0).join(), String.class).join())
+			.isEqualTo("false true");
+		assertThat(this.jdbc.sql("SELECT content FROM omnipaxos_work_step").query(String.class).list()).hasSize(1);
+	}
+
+	@Test
 	void aJobIsNotStuckWhileItsInstanceStarts() {
 		this.runner.add(new Jobs(this.jdbc));
 		this.node.start();
@@ -182,6 +263,25 @@ class JobTests {
 			"Undone,no steps that undoOn", "Limited,use steps.attempts" })
 	void whatCannotWorkIsRefusedAtTheStart(String bean, String reason) {
 		assertThatThrownBy(() -> start(Class.forName(getClass().getName() + "$" + bean))).hasMessageContaining(reason);
+	}
+
+	private String resultWith(MethodInterceptor advice) {
+		start(Guarded.class, advice);
+		return this.work.result(this.work.enqueue(Guarded::bill, 0).join(), String.class).join();
+	}
+
+	private static boolean isInTransaction() {
+		return TransactionSynchronizationManager.isActualTransactionActive();
+	}
+
+	/** Starts with advice that Spring orders before the transaction of a method. */
+	private void start(Class<?> bean, MethodInterceptor advice) {
+		NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(advice);
+		advisor.setMappedName("bill");
+		advisor.setOrder(0);
+		this.context.registerBean(Advisor.class, () -> advisor,
+				(one) -> one.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
+		start(bean);
 	}
 
 	private void start(Class<?> bean) {
@@ -276,6 +376,47 @@ class JobTests {
 				throw new IOException("No invoice");
 			}
 			return id;
+		}
+
+	}
+
+	static class Guarded {
+
+		private final JdbcClient jdbc;
+
+		private final AtomicInteger calls = new AtomicInteger();
+
+		Guarded(JdbcClient jdbc) {
+			this.jdbc = jdbc;
+		}
+
+		@Durable(attempts = 1)
+		@Transactional
+		String bill(int failingCall) throws IOException {
+			this.jdbc.sql("INSERT INTO note VALUES (?)").param("call " + this.calls.incrementAndGet()).update();
+			if (this.calls.get() == failingCall) {
+				throw new IOException("No invoice");
+			}
+			return String.valueOf(isInTransaction());
+		}
+
+	}
+
+	@Scope(scopeName = "thread", proxyMode = ScopedProxyMode.TARGET_CLASS)
+	static class Scoped extends Guarded {
+
+		Scoped(JdbcClient jdbc) {
+			super(jdbc);
+		}
+
+	}
+
+	record Caller(Guarded guarded) {
+
+		@Durable
+		String run(String argument, Steps steps) {
+			return steps.run("plain", String.class, (key) -> this.guarded.bill(0)) + ", "
+					+ steps.call("child", "guarded.bill", 0, String.class);
 		}
 
 	}
