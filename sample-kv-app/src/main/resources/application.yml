@@ -19,6 +19,7 @@ omnipaxos:
   storage:
     type: jdbc
     jdbc:
+      # Only needed if you run the sample on a database server.
       initialize-schema: always
 
 server:
@@ -29,8 +30,7 @@ spring:
   application:
     name: sample-kv-app
   datasource:
-    # The application closes the database; its own shutdown hook would be too early.
-    url: jdbc:h2:file:${kv.data-dir}/node-${node};DB_CLOSE_ON_EXIT=FALSE
+    url: jdbc:h2:file:${kv.data-dir}/node-${node}
   mvc:
     async:
       # None of the web server's own, which would not say what became of a write: kv.timeout ends every request.

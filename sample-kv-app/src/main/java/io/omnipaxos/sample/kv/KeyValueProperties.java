@@ -1,6 +1,8 @@
 package io.omnipaxos.sample.kv;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -10,10 +12,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param dataDir Directory of the database files.
  * @param timeout Maximum time that a request waits for the cluster.
- * @param maxWaitingWrites Writes of this node that may wait for the cluster. Beyond that,
- * writes are refused.
  */
 @ConfigurationProperties("kv")
-public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout,
-		@DefaultValue("1000") int maxWaitingWrites) {
+public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout) {
+
+	/**
+	 * Lets a future fail with a {@link java.util.concurrent.TimeoutException} after the
+	 * timeout.
+	 */
+	public <T> CompletableFuture<T> inTime(CompletableFuture<T> future) {
+		return future.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
 }

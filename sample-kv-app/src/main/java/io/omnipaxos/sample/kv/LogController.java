@@ -1,10 +1,8 @@
 package io.omnipaxos.sample.kv;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
@@ -36,11 +34,11 @@ class LogController {
 
 	private final ReplicatedLog<KeyValue> log;
 
-	private final Duration timeout;
+	private final KeyValueProperties properties;
 
 	LogController(ReplicatedLog<KeyValue> log, KeyValueProperties properties) {
 		this.log = log;
-		this.timeout = properties.timeout();
+		this.properties = properties;
 	}
 
 	/**
@@ -68,9 +66,7 @@ class LogController {
 	 */
 	@PostMapping("/snapshot")
 	CompletableFuture<LogIndexes> snapshot() {
-		return this.log.snapshot(false)
-			.thenApply((done) -> this.log.indexes())
-			.orTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS);
+		return this.properties.inTime(this.log.snapshot(false).thenApply((done) -> this.log.indexes()));
 	}
 
 	/**

@@ -10,6 +10,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
@@ -21,11 +22,10 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 class ProblemAdvice {
 
 	/** The cluster is healthy, but will never accept such an entry. */
-	@ExceptionHandler
-	ProblemDetail tooLarge(EntryTooLargeException ex) {
+	static ErrorResponseException tooLarge(IllegalArgumentException ex) {
 		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.CONTENT_TOO_LARGE, ex.getMessage());
 		problem.setProperty("outcome", "not-written");
-		return problem;
+		return new ErrorResponseException(HttpStatus.CONTENT_TOO_LARGE, problem, ex);
 	}
 
 	@ExceptionHandler

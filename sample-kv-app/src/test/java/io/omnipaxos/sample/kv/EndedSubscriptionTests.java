@@ -17,9 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** A node that no longer applies decided entries reports this, with the reason. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-		properties = { "omnipaxos.cluster.nodes=1", "omnipaxos.server.pid=1",
-				"spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid};DB_CLOSE_ON_EXIT=FALSE" })
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = { "omnipaxos.cluster.nodes=1",
+		"omnipaxos.server.pid=1", "spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid}" })
 class EndedSubscriptionTests {
 
 	private final KvClient client;
@@ -37,8 +36,8 @@ class EndedSubscriptionTests {
 
 		await().untilAsserted(() -> assertThat(this.client.get("actuator/health").status()).isEqualTo(503));
 		KvClient.Answer health = this.client.get("actuator/health");
-		assertThat(health.body().at("/components/keyValue/status").stringValue()).isEqualTo("DOWN");
-		assertThat(health.body().at("/components/keyValue/details/error").stringValue())
+		assertThat(health.body().at("/components/omniPaxosListeners/status").stringValue()).isEqualTo("DOWN");
+		assertThat(health.body().at("/components/omniPaxosListeners/details/logs/keyValue").toString())
 			.contains("A value must be a JSON string or number");
 		assertThat(health.body().at("/components/omniPaxos/status").stringValue()).isEqualTo("UP");
 		KvClient.Answer read = this.client.get("kv/a");

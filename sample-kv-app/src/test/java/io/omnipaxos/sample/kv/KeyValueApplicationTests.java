@@ -20,7 +20,7 @@ import static org.awaitility.Awaitility.await;
 /** The HTTP interface, in a cluster of one node. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "omnipaxos.cluster.nodes=1", "omnipaxos.server.pid=1", "omnipaxos.limits.max-entry-size=32KB",
-				"spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid};DB_CLOSE_ON_EXIT=FALSE" })
+				"spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid}" })
 class KeyValueApplicationTests {
 
 	private final KvClient client;

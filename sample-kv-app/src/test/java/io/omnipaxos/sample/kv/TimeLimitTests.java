@@ -32,7 +32,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 /** No request waits longer than {@code kv.timeout}. */
 class TimeLimitTests {
 
-	private static final KeyValueProperties PROPERTIES = new KeyValueProperties("", Duration.ofMillis(100), 10);
+	private static final KeyValueProperties PROPERTIES = new KeyValueProperties("", Duration.ofMillis(100));
 
 	private final SlowSnapshotter snapshotter = new SlowSnapshotter();
 
@@ -50,10 +50,17 @@ class TimeLimitTests {
 	@Test
 	void aReadWaitsNoLongerForAQuorum() throws Exception {
 		start(1, 2, 3);
-		try (KeyValueStore store = new KeyValueStore(this.node.log(this.type), PROPERTIES)) {
-			isGivenUp(new KeyValueController(store, new JsonBody(JsonMapper.shared())), HttpMethod.GET, "/kv/a")
-				.andExpect(jsonPath("$.outcome").doesNotExist());
-		}
+		Store store = new Store(this.node.log(this.type), new JsonBody(JsonMapper.shared()), PROPERTIES);
+
+		isGivenUp(store, HttpMethod.GET, "/kv/a").andExpect(jsonPath("$.outcome").doesNotExist());
+	}
+
+	@Test
+	void aWriteWaitsNoLongerForAQuorum() throws Exception {
+		start(1, 2, 3);
+		Store store = new Store(this.node.log(this.type), new JsonBody(JsonMapper.shared()), PROPERTIES);
+
+		isGivenUp(store, HttpMethod.DELETE, "/kv/a").andExpect(jsonPath("$.outcome").value("unknown"));
 	}
 
 	@Test

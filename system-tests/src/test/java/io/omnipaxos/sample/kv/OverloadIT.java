@@ -35,7 +35,7 @@ class OverloadIT {
 	 */
 	@Test
 	void usersWhoAreTooManyAreTurnedAway() throws IOException {
-		try (SampleCluster cluster = SampleCluster.fragile("overload-users", 3, "--kv.max-waiting-writes=5")) {
+		try (SampleCluster cluster = SampleCluster.fragile("overload-users", 3, "--omnipaxos.limits.max-pending=1KB")) {
 			cluster.nodes().forEach((node) -> cluster.slowDisk(node, Duration.ofMillis(200)));
 			OpenLoad.run(cluster.nodes(), Integer.MAX_VALUE, 5, MEASURED);
 			OpenLoad most = OpenLoad.run(cluster.nodes(), Integer.MAX_VALUE, 5, MEASURED);

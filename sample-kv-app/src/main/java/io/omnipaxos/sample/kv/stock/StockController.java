@@ -3,14 +3,12 @@ package io.omnipaxos.sample.kv.stock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.sample.kv.JsonBody;
 import io.omnipaxos.sample.kv.KeyValueProperties;
-import io.omnipaxos.sample.kv.WaitingWrites;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -38,16 +36,13 @@ class StockController {
 
 	private final JsonBody json;
 
-	private final WaitingWrites writes;
-
-	private final long timeout;
+	private final KeyValueProperties properties;
 
 	StockController(Replicated<Inventory> inventory, Sales sales, JsonBody json, KeyValueProperties properties) {
 		this.inventory = inventory;
 		this.sales = sales;
 		this.json = json;
-		this.writes = new WaitingWrites(properties.maxWaitingWrites());
-		this.timeout = properties.timeout().toMillis();
+		this.properties = properties;
 	}
 
 	@PutMapping
@@ -81,19 +76,15 @@ class StockController {
 
 	@GetMapping
 	CompletableFuture<Stock> get(@PathVariable String sku) {
-		return this.inventory.read((it) -> it.left(sku))
-			.thenApply((left) -> new Stock(sku,
-					left.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND,
-							"There is no product '%s'".formatted(sku)))))
-			.orTimeout(this.timeout, TimeUnit.MILLISECONDS);
+		return this.properties.inTime(this.inventory.read((it) -> it.left(sku))
+			.thenApply((left) -> new Stock(sku, left.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND,
+					"There is no product '%s'".formatted(sku))))));
 	}
 
 	private <R> CompletableFuture<R> submit(@Nullable String key, Supplier<Command<Inventory, R>> request) {
 		Command<Inventory, R> command = JsonBody.valid(request);
-		return this.writes
-			.admit(() -> JsonBody
-				.valid(() -> (key != null) ? this.inventory.submit(key, command) : this.inventory.submit(command)))
-			.orTimeout(this.timeout, TimeUnit.MILLISECONDS);
+		return this.properties.inTime(JsonBody
+			.valid(() -> (key != null) ? this.inventory.submit(key, command) : this.inventory.submit(command)));
 	}
 
 	/**
