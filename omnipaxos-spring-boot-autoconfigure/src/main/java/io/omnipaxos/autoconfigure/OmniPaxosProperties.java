@@ -28,8 +28,9 @@ import org.springframework.util.unit.DataSize;
  * if there is one.
  * @param tickInterval Interval of the protocol's clock. Timeouts are rounded up to
  * multiples of it.
- * @param electionTimeout Interval of the heartbeats between nodes. A leader that fails is
- * replaced after one or two of them. Set it to at least three round trips between nodes.
+ * @param electionTimeout Interval of the heartbeats between nodes. A leader that is
+ * killed is replaced after one or two of them, and one that falls silent after about
+ * three. Set it to at least three round trips between nodes.
  * @param resendTimeout Time after which a message without a response is sent again. Set
  * it to twice the election timeout.
  * @param flushTimeout Maximum time that a leader waits for a batch to fill up.
@@ -154,7 +155,7 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 					"must have a pid before, between and after its commas, such as 1,2,3");
 			nodes = List.copyOf(nodes);
 			check(name.matches("[A-Za-z0-9._-]{1,64}"), "cluster.name", name,
-					"must be 1 to 64 letters, digits, dots, underscores and hyphens");
+					"must be 1 to 64 letters (A-Z and a-z), digits, dots, underscores and hyphens");
 			check(configurationId > 0, "cluster.configuration-id", configurationId, "must be positive");
 			check(nodes.stream().allMatch((pid) -> pid > 0), "cluster.nodes", nodes, "must be positive numbers");
 			discovery = (discovery != null) ? discovery.strip() : null;
@@ -255,7 +256,8 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * default is jdbc if the application has a single or primary data source, or one for
 	 * the logs, and otherwise memory. With discovery on a network, it is memory.
 	 * @param snapshotEvery Number of entries between two snapshots of a log that has a
-	 * snapshotter. By default, only replicated states take snapshots automatically.
+	 * snapshotter, and of every replicated state. By default, only states take snapshots,
+	 * depending on their size.
 	 * @param memory Logs in memory.
 	 * @param givenUp IDs of old storages to ignore. A node refuses to start with an empty
 	 * storage while another configured storage holds its logs, unless the ID of that

@@ -49,8 +49,8 @@ final class PeerAddresses {
 	private static void check(String property, Object value, URI address, String example) {
 		boolean readable = address.getHost() != null || address.getAuthority() == null;
 		check(readable && address.getPort() <= HIGHEST_PORT, property, value,
-				("must have a host name of letters, digits, dots and hyphens, without an underscore, and a port number"
-						+ " up to 65535, such as %s")
+				("must have a host name of letters (A-Z and a-z), digits, dots and hyphens, without an underscore,"
+						+ " and a port number up to 65535, such as %s")
 					.formatted(example));
 		boolean usable = address.getHost() != null
 				&& ("http".equals(address.getScheme()) || "https".equals(address.getScheme()));

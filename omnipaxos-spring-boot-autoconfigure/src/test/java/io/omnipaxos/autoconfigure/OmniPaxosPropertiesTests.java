@@ -37,6 +37,7 @@ class OmniPaxosPropertiesTests {
 			omnipaxos.cluster.nodes=1,1 | omnipaxos.cluster | twice
 			omnipaxos.cluster.nodes=1,-2 | omnipaxos.cluster.nodes | positive
 			omnipaxos.cluster.name=a b | omnipaxos.cluster.name | letters
+			omnipaxos.cluster.name=caf\u00e9 | omnipaxos.cluster.name | A-Z and a-z
 			omnipaxos.cluster.configuration-id=0 | omnipaxos.cluster.configuration-id | positive
 			omnipaxos.server.leader-priority=-1 | omnipaxos.server.leader-priority | negative
 			omnipaxos.tick-interval=0 | omnipaxos.tick-interval | millisecond

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A type of log: its name, the codec of its entries, and its snapshots.
  *
- * @param name name of the log, the same on every node: letters, digits, {@code . _ -}, at
- * most 64
+ * @param name name of the log, the same on every node: 1 to 64 of the characters
+ * {@code A-Z a-z 0-9 . _ -}
  * @param codec codec of the entries
  * @param snapshots type of the snapshots, or {@code null} if there are none
  * @param <T> type of the entries
@@ -19,7 +19,10 @@ public record EntryType<T>(String name, EntryCodec<T> codec, @Nullable SnapshotT
 	public EntryType {
 		Objects.requireNonNull(codec);
 		if (!name.matches("[A-Za-z0-9._-]{1,64}")) {
-			throw new IllegalArgumentException("Not the name of a log: '%s'".formatted(name));
+			throw new IllegalArgumentException(
+					("Not the name of a log: '%s'. It must be 1 to 64 letters (A-Z and a-z), digits, dots, underscores"
+							+ " and hyphens")
+						.formatted(name));
 		}
 	}
 

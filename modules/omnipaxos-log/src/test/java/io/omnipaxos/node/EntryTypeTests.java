@@ -26,6 +26,8 @@ class EntryTypeTests {
 		assertThat(this.keyValues.name()).isEqualTo("keyValue");
 		assertThat(this.keyValues.named("kv-2").name()).isEqualTo("kv-2");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.keyValues.named("k v"));
+		assertThatIllegalArgumentException().isThrownBy(() -> this.keyValues.named("caf\u00e9"))
+			.withMessageContaining("A-Z and a-z");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.keyValues.named("k".repeat(65)));
 	}
 

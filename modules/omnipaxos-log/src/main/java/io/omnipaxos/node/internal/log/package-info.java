@@ -6,8 +6,11 @@
  * {@code Appends}, {@code Reads} and {@code Compactions} create the requests and answer
  * them. {@code ReplicaView} is what other threads see.
  * <p>
- * Only the log's thread touches the protocol, and it waits for nothing but a write. Every
- * request is answered once.
+ * One thread at a time touches the protocol, and it waits for nothing but a write. "The
+ * log's thread" means that one. While the log's own thread sleeps, the reader of a peer's
+ * stream may take its role ({@code Replica.standIn}), and then also runs callbacks. The
+ * thread of the ticks only takes it for the heartbeats of an idle log. Every request is
+ * answered once.
  */
 @NullMarked
 package io.omnipaxos.node.internal.log;
