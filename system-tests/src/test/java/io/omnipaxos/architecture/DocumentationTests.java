@@ -70,7 +70,7 @@ class DocumentationTests {
 
 	@Test
 	void theReadmeQuotesTheConfigurationOfTheKeyValueStore() {
-		Path tutorial = Project.root().resolve("sample-kv-app/src/test/resources/tutorial.yml");
+		Path tutorial = Project.root().resolve("examples/manual/src/test/resources/readme.yml");
 		assertThat(code(README, "yaml")).containsExactly(read(tutorial));
 	}
 

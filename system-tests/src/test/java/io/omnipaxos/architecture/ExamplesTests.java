@@ -18,8 +18,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ExamplesTests {
 
-	/** A quotation may skip code at a line of three dots, and after each import. */
-	private static final Pattern GAP = Pattern.compile("^\\s*// \\.\\.\\.$|(?<=^import .{1,200};)$", Pattern.MULTILINE);
+	/**
+	 * A quotation may skip code at a line of three dots, and after each import. Its
+	 * package may differ, so that a page can change a file of another page.
+	 */
+	private static final Pattern GAP = Pattern.compile("^\\s*// \\.\\.\\.$|^package .*;$|(?<=^import .{1,200};)$",
+			Pattern.MULTILINE);
 
 	private static final Pattern SPACE = Pattern.compile("\\s+");
 

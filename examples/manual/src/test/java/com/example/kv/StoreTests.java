@@ -14,7 +14,7 @@ class StoreTests {
 	void readsWhatWasWritten(@Autowired Store store) {
 		store.put("answer", 7).join();
 
-		assertThat(store.get("answer").join().value()).isEqualTo(7);
+		assertThat(store.get("answer").join().getBody()).isEqualTo(new KeyValue("answer", 7));
 	}
 
 }

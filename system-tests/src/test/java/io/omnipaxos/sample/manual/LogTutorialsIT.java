@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ class LogTutorialsIT {
 
 	private static final Pattern PROCESS = Pattern.compile("in process (\\d+)");
 
+	/** The number depends on the pages that were followed before. */
+	private static final Pattern CONFIGURATION = Pattern.compile("\\{\"configurationId\":\\d+");
+
 	private static final Map<String, String> NO_PROXY = Map.of("http_proxy", "", "all_proxy", "", "ALL_PROXY", "");
 
 	/** Saves a build of the project if the local repository already has its modules. */
@@ -46,8 +50,8 @@ class LogTutorialsIT {
 	}
 
 	@Test
-	void theKeyValueStoreRunsInMemoryAndOnH2() throws IOException {
-		assumeThat(List.of(8081, 8082, 8083)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
+	void theKeyValueStoreIsBuiltAndOperatedAsThePagesSay() throws IOException {
+		assumeThat(List.of(8081, 8082, 8083, 8084)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
 		String page = "docs/start/key-value.md";
 		Path directory = withFilesOf(page, "key-value");
 		List<Command> commands = commandsAfterInstalling(page);
@@ -66,9 +70,48 @@ class LogTutorialsIT {
 					onH2.forEach(terminal::type);
 				}
 			}
+			testOnThreeNodes(terminal, directory);
+			compact(terminal, directory);
+			assertThat(follow(terminal, "docs/log/lost-disk.md")).contains("\"code\":\"vote-lost\"");
+			assertThat(follow(terminal, "docs/log/members.md")).contains("\"code\":\"no-vote\"");
 		}
 		assertThat(directory).isDirectoryRecursivelyContaining("glob:**/TEST-*StoreTests.xml");
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
+	}
+
+	private static void testOnThreeNodes(Terminal terminal, Path directory) throws IOException {
+		String page = "docs/log/testing.md";
+		writeFilesOf(page, directory);
+		replace(directory.resolve("pom.xml"), "(?=</dependencies>)", find(page, "<dependency>.*</dependency>"));
+		follow(terminal, page);
+		assertThat(directory).isDirectoryRecursivelyContaining("glob:**/TEST-*StoreClusterTests.xml");
+		// The next build would run it again.
+		Files.delete(directory.resolve("src/test/java/com/example/kv/StoreClusterTests.java"));
+	}
+
+	private static void compact(Terminal terminal, Path directory) throws IOException {
+		String page = "docs/log/compaction.md";
+		writeFilesOf(page, directory);
+		replace(directory.resolve("src/main/java/com/example/kv/Store.java"), "private void apply.*?\n\t}",
+				find(page, "private void apply.*?\n}"));
+		terminal.stopAll();
+		List<Command> commands = Manual.typed(Reader.KEEPER, page);
+		for (Command command : commands) {
+			type(terminal, command);
+			if (command.text().endsWith("/actuator/omnipaxos")) {
+				await().untilAsserted(
+						() -> assertThat(terminal.type(command.text())).containsPattern("\"compactedIndex\":[1-9]"));
+				terminal.stopAll();
+				commands.stream().map(Command::text).filter((text) -> text.startsWith("java ")).forEach(terminal::type);
+			}
+		}
+	}
+
+	/** Types the commands of a page, and returns their output. */
+	private static String follow(Terminal terminal, String page) {
+		StringBuilder output = new StringBuilder();
+		Manual.typed(Reader.KEEPER, page).forEach((command) -> output.append(type(terminal, command)));
+		return output.toString();
 	}
 
 	@Test
@@ -101,27 +144,41 @@ class LogTutorialsIT {
 		return INSTALLED ? new Terminal(directory, NO_PROXY) : FreshClone.terminal(directory, NO_PROXY);
 	}
 
-	private static void type(Terminal terminal, Command command) {
+	private static String type(Terminal terminal, Command command) {
 		if (command.text().startsWith("mvn ")) {
 			// The application that a test starts would look like a server.
-			terminal.type(command.text() + " >build.log || { grep ERROR build.log; exit 1; }");
+			return terminal.type(command.text() + " >build.log || { grep ERROR build.log; exit 1; }");
 		}
-		else if (command.text().contains("/actuator/health")) {
-			await().untilAsserted(() -> assertThat(terminal.type(command.text())).contains("\"status\":\"UP\""));
+		if (command.text().contains("/actuator/health")) {
+			return await().until(() -> terminal.type(command.text()), (health) -> health.contains("\"status\":\"UP\""));
 		}
-		else {
-			assertThat(terminal.type(command.text())).as(command.text()).contains(command.output());
-		}
+		String output = terminal.type(command.text());
+		assertThat(output).as(command.text()).contains(CONFIGURATION.matcher(command.output()).replaceFirst(""));
+		return output;
 	}
 
 	private static Path withFilesOf(String page, String name) throws IOException {
 		Path directory = Terminal.emptyDirectory(name);
+		writeFilesOf(page, directory);
+		return directory;
+	}
+
+	private static void writeFilesOf(String page, Path directory) throws IOException {
 		for (MatchResult block : FILE.matcher(Files.readString(Manual.ROOT.resolve(page))).results().toList()) {
 			Path file = directory.resolve(block.group(1));
 			Files.createDirectories(file.getParent());
 			Files.writeString(file, block.group(2));
 		}
-		return directory;
+	}
+
+	private static String find(String page, String regex) throws IOException {
+		Matcher found = Pattern.compile(regex, Pattern.DOTALL).matcher(Files.readString(Manual.ROOT.resolve(page)));
+		assertThat(found.find()).as("%s in %s", regex, page).isTrue();
+		return found.group();
+	}
+
+	private static void replace(Path file, String regex, String text) throws IOException {
+		Files.writeString(file, Files.readString(file).replaceFirst("(?s)" + regex, Matcher.quoteReplacement(text)));
 	}
 
 	private static void awaitInOutputs(Path directory, String text, int count) {

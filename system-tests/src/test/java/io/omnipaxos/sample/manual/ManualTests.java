@@ -24,6 +24,14 @@ class ManualTests {
 	}
 
 	@Test
+	void theCommandsOfTheReadmeAreThoseOfTheSampleAndOfTheTutorial() {
+		List<Command> readme = Manual.typed(Reader.VISITOR, "README.md");
+		assertThat(readme).hasSize(2)
+			.isSubsetOf(Manual.typed(Reader.NEWCOMER, "docs/start/sample.md"))
+			.isSubsetOf(Manual.typed(Reader.BUILDER, "docs/start/key-value.md"));
+	}
+
+	@Test
 	void whatIsListedIsThere() {
 		assertThat(Manual.pages().stream().flatMap((page) -> Manual.commands(page).stream())).extracting(Command::line)
 			.containsAll(Manual.untyped());

@@ -57,11 +57,6 @@ class OperatorIT {
 				assertThat(operator.type(command.text())).as(command.text()).contains("{");
 			}
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/log/lost-disk.md")) {
-			if (command.text().startsWith("curl ")) {
-				assertThat(operator.type(command.text())).as(command.text()).contains("\"configurationId\":3");
-			}
-		}
 	}
 
 	@Test

@@ -29,7 +29,7 @@ class OwnApplicationIT {
 
 	private static final Path STARTER = Manual.ROOT.resolve("examples/starter");
 
-	private static final Path TUTORIAL = Path.of("../sample-kv-app/src/test/java/io/omnipaxos/sample/tutorial");
+	private static final Path TUTORIAL = Manual.ROOT.resolve("examples/manual/src/test/java/com/example/kv");
 
 	private static final Pattern DEPENDENCIES = Pattern.compile("(?s)\t<dependencyManagement>.*</dependencies>\n");
 
@@ -93,11 +93,10 @@ class OwnApplicationIT {
 	void theKeyValueStoreIsBuiltWithTheDependenciesOfTheManual(BuildTool tool) throws IOException {
 		Path main = Files.createDirectories(this.directory.resolve("src/main/java/tutorial"));
 		Path test = Files.createDirectories(this.directory.resolve("src/test/java/tutorial"));
-		for (String name : new String[] { "KeyValue", "KeyValueSnapshot", "KeyValueSnapshotter", "KeyValueStore",
-				"TutorialApplication" }) {
+		for (String name : new String[] { "KeyValue", "Store", "KvApplication" }) {
 			Files.copy(TUTORIAL.resolve(name + ".java"), main.resolve(name + ".java"));
 		}
-		Files.copy(TUTORIAL.resolve("KeyValueStoreTests.java"), test.resolve("KeyValueStoreTests.java"));
+		Files.copy(TUTORIAL.resolve("StoreTests.java"), test.resolve("StoreTests.java"));
 		String build = Files.readString(STARTER.resolve(tool.file));
 		if (tool == BuildTool.MAVEN) {
 			Matcher added = ADDED.matcher(Files.readString(Manual.ROOT.resolve("docs/start/install.md")));

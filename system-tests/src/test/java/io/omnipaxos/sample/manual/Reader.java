@@ -5,6 +5,9 @@ import java.util.regex.Pattern;
 /** The kinds of readers who type commands of the manual, each with a separate test. */
 enum Reader {
 
+	/** Tries the first commands, which two other pages have too: {@link ManualTests}. */
+	VISITOR("README\\.md", "curl "),
+
 	/** Runs the sample: {@link GettingStartedIT}. */
 	NEWCOMER("docs/(start/sample|inside/peer-streams)\\.md", ""),
 
@@ -14,20 +17,24 @@ enum Reader {
 	/** Builds an application on the log from one page: {@link LogTutorialsIT}. */
 	BUILDER("docs/start/(key-value|without-spring)\\.md", ""),
 
+	/** Continues with the key-value store of the tutorial: {@link LogTutorialsIT}. */
+	KEEPER("docs/log/(compaction|testing|members|lost-disk)\\.md",
+			"mvn |kill |rm |java -jar target/|curl .*127.0.0.1:808[1-4]/"),
+
 	/** Has the project before the first build: {@link FreshCloneIT}. */
-	DEVELOPER("(?!docs/start/(sample|tutorial|key-value|without-spring)\\.md)",
+	DEVELOPER("(?!docs/start/(sample|tutorial|key-value|without-spring)\\.md|docs/log/(compaction|testing))",
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(advanced/faster-start|log/(members|storages|lost-disk)|operate/actuator)\\.md",
-			"java .*[ /]app\\.jar(?! omnipaxos recover)|curl .*http://kv-1:8080/"),
+	OPERATOR("docs/(advanced/faster-start|log/(members|storages)|operate/actuator)\\.md",
+			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
 
 	/** Follows the advice of a node's health, on its host: {@link OperatorIT}. */
 	RESCUER("docs/(log/lost-disk|operate/actuator|state/projections)\\.md", "curl .*http://127.0.0.1:8080/"),
 
 	/** Takes the data of an application to another mode: {@link MovingIT}. */
 	MOVER("docs/(operate/(backup|storage-tool)|advanced/moving|log/lost-disk)\\.md",
-			"java |curl (?!.*\"(alone|add)\")");
+			"java (?!-jar target/)|curl (?!.*(\"alone\"|:808[1-4]/))");
 
 	private final Pattern pages;
 

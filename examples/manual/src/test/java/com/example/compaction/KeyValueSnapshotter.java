@@ -1,4 +1,4 @@
-package io.omnipaxos.sample.tutorial;
+package com.example.compaction;
 
 import java.util.HashMap;
 import java.util.List;
@@ -6,7 +6,6 @@ import java.util.Map;
 
 import io.omnipaxos.node.Snapshotter;
 
-/** Folds entries by keeping the last one of each key. */
 public class KeyValueSnapshotter implements Snapshotter<KeyValue, KeyValueSnapshot> {
 
 	@Override

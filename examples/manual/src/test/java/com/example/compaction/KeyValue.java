@@ -1,8 +1,7 @@
-package io.omnipaxos.sample.tutorial;
+package com.example.compaction;
 
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
 
-/** The entry. */
 @ReplicatedEntry(snapshotter = KeyValueSnapshotter.class)
 public record KeyValue(String key, long value) {
 }

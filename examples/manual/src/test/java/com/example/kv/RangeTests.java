@@ -1,7 +1,6 @@
-package io.omnipaxos.sample.tutorial;
+package com.example.kv;
 
 import java.util.List;
-import java.util.Optional;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.Appended;
@@ -14,17 +13,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @SpringBootTest
-class KeyValueStoreTests {
-
-	@Autowired
-	private KeyValueStore store;
-
-	@Test
-	void readsWhatWasWritten() {
-		this.store.put("answer", 42).join();
-
-		assertThat(this.store.get("answer").join()).isEqualTo(Optional.of(42L));
-	}
+class RangeTests {
 
 	@Test
 	void appendsSeveralEntriesAndReadsThemAsARange(@Autowired ReplicatedLog<KeyValue> log) {

@@ -1,7 +1,6 @@
-package io.omnipaxos.sample.tutorial;
+package com.example.compaction;
 
 import java.util.Map;
 
-/** The last value of every key. */
 public record KeyValueSnapshot(Map<String, Long> values) {
 }

@@ -4,9 +4,8 @@ omnipaxos:
     nodes: [1, 2, 3]
   server.pid: 2
   peer-address: http://127.0.0.1:808{pid}
-  storage:
-    type: file
-    file.path: ./data/node-${omnipaxos.server.pid}
+  storage.type: jdbc
+spring.datasource.url: jdbc:h2:file:./data/node-${omnipaxos.server.pid}
 server:
   address: 127.0.0.1
   port: 808${omnipaxos.server.pid}
