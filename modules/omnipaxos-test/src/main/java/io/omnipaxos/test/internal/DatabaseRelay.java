@@ -25,8 +25,6 @@ public final class DatabaseRelay implements AutoCloseable {
 
 	private volatile boolean down;
 
-	private volatile boolean frozen;
-
 	/** Starts a relay to the server of a JDBC URL. */
 	public DatabaseRelay(String url) throws IOException {
 		this.port = URI.create(url.substring("jdbc:".length())).getPort();
@@ -45,12 +43,6 @@ public final class DatabaseRelay implements AutoCloseable {
 	 */
 	public void silence() {
 		this.links.forEach((link) -> link.silent = true);
-	}
-
-	/** Lets all connections lose their data, also new ones, as if the client froze. */
-	public void freeze() {
-		this.frozen = true;
-		silence();
 	}
 
 	/** Closes all connections, and each new one until {@link #resume}. */
@@ -93,7 +85,7 @@ public final class DatabaseRelay implements AutoCloseable {
 
 		private final Set<Socket> ends = ConcurrentHashMap.newKeySet();
 
-		private volatile boolean silent = DatabaseRelay.this.frozen;
+		private volatile boolean silent;
 
 		void connect(Socket client) throws IOException {
 			this.ends.add(client);

@@ -255,7 +255,7 @@ public final class GuardedTransactions {
 		try {
 			Sessions sessions = (server == Server.MYSQL) ? Sessions.MYSQL : Sessions.POSTGRESQL;
 			WatchedTransaction transaction = new WatchedTransaction(connection, sessions,
-					Statements.within(Sessions.SILENCE, connection, (open) -> sessions.mark(open, pausing)), pausing);
+					Statements.within(Sessions.SILENCE, connection, (open) -> sessions.mark(open, pausing)));
 			TransactionSynchronizationManager.registerSynchronization(transaction);
 			Target target = new Target(this.dataSource, this.bypass, sessions);
 			TransactionWatch.add(target, transaction, lockedOut);

@@ -31,22 +31,24 @@ enum Sessions {
 			return new Mark(Long.parseLong(row.get(0)), null);
 		}
 
-		/** Only the user that has logged in sees its sessions, and may end them. */
 		@Override
 		String beginWatch(Connection watch) throws SQLException {
 			watch.setAutoCommit(false);
 			watch.commit();
-			Statements.run(watch,
-					"SET TRANSACTION ISOLATION LEVEL READ COMMITTED; SET LOCAL ROLE NONE; %s%s; SAVEPOINT watch"
-						.formatted(IDLE_LIMIT, SILENCE.toMillis()));
+			vouch(watch, List.of(), List.of());
 			onPrimary(watch, "SELECT 1 WHERE NOT pg_is_in_recovery()");
 			return "ROLLBACK";
 		}
 
+		/**
+		 * Each round has a new transaction, because {@code CREATE INDEX CONCURRENTLY} waits
+		 * for older ones. It begins in the same request, so a pooler keeps the session. Only
+		 * the user that has logged in sees its sessions, and may end them.
+		 */
 		@Override
 		void vouch(Connection watch, Collection<Long> before, Collection<Long> now) throws SQLException {
-			Statements.run(watch, "ROLLBACK TO watch; SELECT pg_stat_clear_snapshot()"
-					+ each(", pg_try_advisory_xact_lock_shared(" + VOUCHER + ", %s)", now));
+			Statements.run(watch, "ROLLBACK; BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL ROLE NONE; %s%s; SELECT 1%s"
+					.formatted(IDLE_LIMIT, SILENCE.toMillis(), each(", pg_try_advisory_xact_lock_shared(" + VOUCHER + ", %s)", now)));
 		}
 
 		@Override
@@ -128,10 +130,10 @@ enum Sessions {
 			+ " WHERE locktype = 'advisory' AND objsubid = 2 AND classid = ";
 
 	/** PostgreSQL's query for the sessions that have a mark. */
-	static final String MARKED = LOCKS + MARK;
+	private static final String MARKED = LOCKS + MARK;
 
 	/** The same for those for which a watch vouches. */
-	static final String VOUCHED = LOCKS + VOUCHER;
+	private static final String VOUCHED = LOCKS + VOUCHER;
 
 	/**
 	 * Marks a transaction that has just begun, and fails on a replica.

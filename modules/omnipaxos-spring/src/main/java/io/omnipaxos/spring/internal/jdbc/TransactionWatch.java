@@ -30,8 +30,7 @@ import org.slf4j.event.Level;
  * which it {@linkplain Sessions vouches} for them in rounds. The server ends that session
  * if the process freezes. A watch whose transactions are blocked ends the sessions for
  * which no watch vouches. It also aborts a connection whose driver waits for an answer
- * that the server is not working on. Where instances can't end each other's sessions, it
- * keeps a {@link Fuse}.
+ * that the server is not working on.
  */
 final class TransactionWatch {
 
@@ -49,8 +48,6 @@ final class TransactionWatch {
 	private static final IdentityHashMap<DataSource, TransactionWatch> RUNNING = new IdentityHashMap<>();
 
 	private final Target target;
-
-	private final Fuse fuse;
 
 	/** Since when each thread waits for a connection. */
 	private final Map<Thread, Long> waiting = new ConcurrentHashMap<>();
@@ -71,7 +68,6 @@ final class TransactionWatch {
 
 	private TransactionWatch(Target target) {
 		this.target = target;
-		this.fuse = new Fuse(target.pool(), target.connections());
 	}
 
 	/**
@@ -121,8 +117,6 @@ final class TransactionWatch {
 			.stream()
 			.anyMatch((since) -> System.nanoTime() - since > LONG.toNanos());
 		try {
-			this.fuse.renew(this.target.sessions() == Sessions.POSTGRESQL
-					&& this.open.stream().anyMatch(WatchedTransaction::isPausing));
 			this.open.removeIf(WatchedTransaction::hasEnded);
 			List<WatchedTransaction> old = this.open.stream().filter((one) -> one.isOlderThan(LONG)).toList();
 			if (old.isEmpty() && !blocked && !starved) {
@@ -148,7 +142,7 @@ final class TransactionWatch {
 
 	private void continueIfNeeded() {
 		synchronized (RUNNING) {
-			if (this.open.isEmpty() && this.waiting.isEmpty() && this.connection == null && !this.fuse.isWanted()) {
+			if (this.open.isEmpty() && this.waiting.isEmpty() && this.connection == null) {
 				RUNNING.remove(this.target.pool());
 			}
 			else {

@@ -70,20 +70,6 @@ final class WatchConnection implements AutoCloseable {
 		});
 	}
 
-	/** Runs a statement, which the driver cancels unless this process freezes. */
-	void runAndCancel(String sql, Duration after) throws SQLException {
-		Statements.within(after.plus(LIMIT), this.connection, (open) -> {
-			try (Statement statement = open.createStatement()) {
-				statement.setQueryTimeout((int) after.toSeconds());
-				return statement.execute(sql);
-			}
-		});
-	}
-
-	boolean finds(String query) throws SQLException {
-		return !Statements.within(LIMIT, this.connection, (open) -> Statements.run(open, query)).isEmpty();
-	}
-
 	void end(long session) throws SQLException {
 		Statements.within(LIMIT, this.connection, (open) -> Statements.run(open, this.sessions.end(session)));
 	}

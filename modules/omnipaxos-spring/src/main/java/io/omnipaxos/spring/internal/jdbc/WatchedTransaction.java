@@ -37,8 +37,6 @@ final class WatchedTransaction implements TransactionSynchronization {
 
 	private final Mark mark;
 
-	private final boolean pausing;
-
 	private final long since = System.nanoTime();
 
 	private volatile boolean ended;
@@ -48,17 +46,11 @@ final class WatchedTransaction implements TransactionSynchronization {
 
 	private int silentRounds;
 
-	WatchedTransaction(Connection pooled, Sessions sessions, Mark mark, boolean pausing) throws SQLException {
+	WatchedTransaction(Connection pooled, Sessions sessions, Mark mark) throws SQLException {
 		this.pooled = pooled;
 		this.physical = pooled.isWrapperFor(Connection.class) ? pooled.unwrap(Connection.class) : pooled;
 		this.sessions = sessions;
 		this.mark = mark;
-		this.pausing = pausing;
-	}
-
-	/** Returns whether it has no limit on the server, as it runs application code. */
-	boolean isPausing() {
-		return this.pausing;
 	}
 
 	long session() {

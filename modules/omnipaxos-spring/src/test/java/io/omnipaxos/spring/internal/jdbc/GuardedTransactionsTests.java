@@ -7,6 +7,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -86,36 +87,42 @@ class GuardedTransactionsTests {
 	}
 
 	@Test
-	void aFrozenInstanceLosesItsLocksIfAnotherUserHasNoRightToEndThem() throws IOException {
+	void anInstanceWithAnotherUserEndsTheTransactionWithTheRightsOfTheManual() throws IOException {
 		String url = Kind.POSTGRESQL.newDatabase();
-		JdbcTemplate admin = new JdbcTemplate(new DriverManagerDataSource(url));
-		admin.execute("CREATE TABLE omnipaxos_work_step ()");
-		try (Application frozen = new Application(withNewUser(url));
+		try (Application lost = new Application(withNewUser(url));
 				Application healthy = new Application(withNewUser(url))) {
-			frozen.pool.setMaximumPoolSize(2);
-			assertThat(healthy.count()).isZero();
-			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> frozen.run((status) -> {
-				frozen.add(100);
-				await().until(() -> !admin
-					.queryForList(
-							"SELECT pid FROM pg_stat_activity WHERE query LIKE '%DO $$%' AND wait_event = 'PgSleep'")
-					.isEmpty());
-				// A living instance replaces the statement meanwhile.
-				pause(Sessions.SILENCE.dividedBy(2));
-				frozen.relay.freeze();
+			assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> lost.run((status) -> {
+				lost.add(100);
+				lost.unreachable = true;
 				assertThat(healthy.addInThread(1)).succeedsWithin(Patience.LIMIT);
-				frozen.relay.cut();
-				return frozen.add(100);
+				return lost.add(100);
 			}));
 
 			assertThat(healthy.count()).isOne();
 		}
 	}
 
+	/** A migration that builds an index concurrently waits for all older transactions. */
+	@Test
+	void theWatchEndsItsOwnTransactionInEachRound() throws SQLException {
+		DataSource database = new DriverManagerDataSource(Kind.POSTGRESQL.newDatabase());
+		JdbcTemplate jdbc = new JdbcTemplate(database);
+		long session = Integer.MAX_VALUE;
+		String voucher = "SELECT virtualtransaction FROM pg_locks WHERE locktype = 'advisory' AND objid = " + session;
+		try (WatchConnection watch = WatchConnection.open(database, Sessions.POSTGRESQL)) {
+			watch.vouchFor(Set.of(session));
+			String first = jdbc.queryForObject(voucher, String.class);
+			watch.vouchFor(Set.of(session));
+
+			assertThat(jdbc.queryForObject(voucher, String.class)).isNotEqualTo(first);
+		}
+	}
+
 	private static String withNewUser(String url) {
 		String user = "user_" + UUID.randomUUID().toString().replace("-", "");
 		new JdbcTemplate(new DriverManagerDataSource(url)).execute(
-				"CREATE USER %1$s; GRANT USAGE ON SCHEMA %2$s TO %1$s; GRANT ALL ON ALL TABLES IN SCHEMA %2$s TO %1$s"
+				("CREATE USER %1$s IN ROLE pg_read_all_stats, pg_signal_backend;"
+				+ " GRANT USAGE ON SCHEMA %2$s TO %1$s; GRANT ALL ON ALL TABLES IN SCHEMA %2$s TO %1$s")
 					.formatted(user, url.substring(url.lastIndexOf('=') + 1)));
 		return url.replace("user=postgres", "user=" + user);
 	}
