@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
@@ -60,8 +61,10 @@ final class FormerDatabases {
 	List<FormerStorage> find() {
 		List<FormerStorage> found = new ArrayList<>();
 		for (String name : this.beans.getBeanNamesForType(DataSource.class, false, false)) {
-			found.addAll(search(() -> bean(name), "the data source '%s'".formatted(name),
-					"annotate that data source, and no other, with @OmniPaxosDataSource"));
+			if (!isLazy(name)) {
+				found.addAll(search(() -> bean(name), "the data source '%s'".formatted(name),
+						"annotate that data source, and no other, with @OmniPaxosDataSource"));
+			}
 		}
 		found.addAll(search(this::ofUrl, "'spring.datasource.url'",
 				"make any other data source a @Bean(defaultCandidate = false). Otherwise, Spring Boot creates none"
@@ -123,6 +126,12 @@ final class FormerDatabases {
 			logger.debug("The cluster {} has logs that can't be read", cluster, ex);
 			return true;
 		}
+	}
+
+	/** Returns whether Spring only creates a bean once the application requests it. */
+	private boolean isLazy(String name) {
+		return this.beans instanceof ConfigurableListableBeanFactory factory && !factory.containsSingleton(name)
+				&& factory.getMergedBeanDefinition(name).isLazyInit();
 	}
 
 	private Optional<DataSource> bean(String name) {

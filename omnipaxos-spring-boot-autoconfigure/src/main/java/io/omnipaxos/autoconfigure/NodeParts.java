@@ -14,8 +14,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 
 /**
- * The transport and the storage of a node, which fit its settings. Unlike the node, they
- * need none of the application's states and listeners, and so can be checked early.
+ * The transport and the storage of a node, which fit its settings.
  *
  * @param transport the transport, or {@code null} for a node without peers that has none
  * @param storage the storage

@@ -13,6 +13,7 @@ import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.autoconfigure.internal.settings.SettingsCheck;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
@@ -25,10 +26,12 @@ import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -40,6 +43,7 @@ import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -100,10 +104,10 @@ public final class OmniPaxosAutoConfiguration {
 		return MemoryStorages.create(properties.storage().memory().maxBytes());
 	}
 
-	@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-	@ConditionalOnMissingBean(name = "omniPaxosScheduler")
-	ScheduledExecutorService omniPaxosScheduler() {
-		return Executors.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-ticks"));
+	@Bean
+	@DependsOn(Ticks.BEAN)
+	Ticks omniPaxosTicks(BeanFactory beans) {
+		return new Ticks(beans.getBean(Ticks.BEAN, ScheduledExecutorService.class));
 	}
 
 	@Bean
@@ -117,16 +121,16 @@ public final class OmniPaxosAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	OmniPaxosNode omniPaxosNode(OmniPaxosProperties properties, OmniPaxosConfig config, NodeParts parts,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<EntryType<?>> logs,
-			ObjectProvider<StateType<?>> states, ObjectProvider<NodeListener> listeners,
-			OmniPaxosListenerProperties following, OmniPaxosRequestProperties requests,
-			OmniPaxosStateProperties ofStates, ClusterMode mode, ClusterFormation formation) {
+	OmniPaxosNode omniPaxosNode(OmniPaxosProperties properties, OmniPaxosConfig config, NodeParts parts, Ticks ticks,
+			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
+			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
+			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, ClusterMode mode,
+			ClusterFormation formation) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
 			.handOverTimeout(properties.shutdown().handOverTimeout())
-			.scheduler(scheduler)
+			.scheduler(ticks.scheduler())
 			.keepForListeners(following.keepEntries())
 			.storage(parts.storage());
 		Optional.ofNullable(parts.transport()).ifPresent(builder::transport);
@@ -173,15 +177,39 @@ public final class OmniPaxosAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ObjectProvider<Replicated<?>> states) {
-		return new ProgressWatch(node, scheduler, states.stream().toList());
+	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node, Ticks ticks, ObjectProvider<Replicated<?>> states) {
+		return new ProgressWatch(node, ticks.scheduler(), states.stream().toList());
 	}
 
 	@Bean
-	NewLogWarning omniPaxosNewLogWarning(OmniPaxosNode node, ProgressWatch watch,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, Environment environment) {
-		return new NewLogWarning(node, watch.health(), scheduler, environment);
+	NewLogWarning omniPaxosNewLogWarning(OmniPaxosNode node, ProgressWatch watch, Ticks ticks,
+			Environment environment) {
+		return new NewLogWarning(node, watch.health(), ticks.scheduler(), environment);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(name = Ticks.BEAN)
+	static class SchedulerConfiguration {
+
+		@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
+		static ScheduledExecutorService omniPaxosScheduler() {
+			return Executors.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-ticks"));
+		}
+
+		/**
+		 * A lookup of the application's only executor ignores {@code defaultCandidate},
+		 * but skips abstract definitions. Spring still finds an existing bean by its
+		 * name.
+		 */
+		@Bean
+		static BeanFactoryPostProcessor omniPaxosSchedulerHiding() {
+			return (beans) -> {
+				beans.getBean(Ticks.BEAN);
+				Stream.of(beans.getBeanDefinition(Ticks.BEAN), beans.getMergedBeanDefinition(Ticks.BEAN))
+					.forEach((definition) -> ((AbstractBeanDefinition) definition).setAbstract(true));
+			};
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -55,11 +55,7 @@ class FirstStartTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			storage.type=h2        | the type is 'jdbc'
-			storage.type=jdbc      | needs a data source, from spring-boot-starter-jdbc
-			storage.type=file      | must name the directory
-			storage.file.path=data | must be 'file'
 			peers.2=127.0.0.1:8082 | begins with http://
-			cluster.nodes=1,2      | must be the address of the web server of n2
 			transport.secret=short | 32
 			""")
 	void aWrongSettingIsReportedBeforeTomcatStarts(String setting, String advice, CapturedOutput output) {
@@ -69,6 +65,18 @@ class FirstStartTests {
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining(advice));
 		assertThat(prepared).isFalse();
 		assertThat(output).doesNotContain("are ignored");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			storage.type=jdbc      | needs a data source, from spring-boot-starter-jdbc
+			storage.type=file      | must name the directory
+			storage.file.path=data | must be 'file'
+			cluster.nodes=1,2      | must be the address of the web server of n2
+			""")
+	void aSettingThatLacksAnotherIsReported(String setting, String advice) {
+		this.application.withPropertyValues("omnipaxos." + setting)
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining(advice));
 	}
 
 	@Test

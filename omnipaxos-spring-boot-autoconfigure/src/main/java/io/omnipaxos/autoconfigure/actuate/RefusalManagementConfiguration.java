@@ -2,8 +2,8 @@ package io.omnipaxos.autoconfigure.actuate;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 
+import io.omnipaxos.autoconfigure.internal.EndpointPath;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -11,13 +11,15 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointProperties;
 import org.springframework.boot.actuate.autoconfigure.web.ManagementContextConfiguration;
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.EndpointId;
-import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.PathMapper;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -42,25 +44,26 @@ class RefusalManagementConfiguration {
 	/** Runs before Spring Security, whatever its order is. */
 	@Bean
 	@ConditionalOnClass(name = "org.springframework.security.web.csrf.CsrfToken")
-	FilterRegistrationBean<Filter> omniPaxosRefusalFilter(PathMappedEndpoints endpoints, DispatcherServletPath mvc) {
-		FilterRegistrationBean<Filter> registration = register(new RefusalFilter(), endpoints, mvc);
+	FilterRegistrationBean<Filter> omniPaxosRefusalFilter(WebEndpointProperties web, ObjectProvider<PathMapper> mappers,
+			DispatcherServletPath mvc) {
+		FilterRegistrationBean<Filter> registration = register(new RefusalFilter(), web, mappers, mvc);
 		registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
 		return registration;
 	}
 
 	/** Runs after Spring Security, so that only users of the endpoint get this answer. */
 	@Bean
-	FilterRegistrationBean<Filter> omniPaxosReadOnlyFilter(PathMappedEndpoints endpoints, DispatcherServletPath mvc,
-			EndpointAccessResolver access) {
-		FilterRegistrationBean<Filter> registration = register(new ReadOnlyFilter(), endpoints, mvc);
+	FilterRegistrationBean<Filter> omniPaxosReadOnlyFilter(WebEndpointProperties web,
+			ObjectProvider<PathMapper> mappers, DispatcherServletPath mvc, EndpointAccessResolver access) {
+		FilterRegistrationBean<Filter> registration = register(new ReadOnlyFilter(), web, mappers, mvc);
 		registration.setEnabled(access.accessFor(ENDPOINT, Access.READ_ONLY) != Access.UNRESTRICTED);
 		return registration;
 	}
 
 	/** A log has one more segment. The console below answers itself. */
-	private static FilterRegistrationBean<Filter> register(Filter filter, PathMappedEndpoints endpoints,
-			DispatcherServletPath mvc) {
-		String path = mvc.getRelativePath(Objects.requireNonNull(endpoints.getPath(ENDPOINT)));
+	private static FilterRegistrationBean<Filter> register(Filter filter, WebEndpointProperties web,
+			ObjectProvider<PathMapper> mappers, DispatcherServletPath mvc) {
+		String path = mvc.getRelativePath(EndpointPath.of(web, mappers));
 		FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
 		registration.addUrlPatterns(path, path + "/*");
 		return registration;

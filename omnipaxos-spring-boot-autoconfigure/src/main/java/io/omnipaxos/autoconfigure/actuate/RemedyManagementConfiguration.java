@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.ConfigurationEnding;
 import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
 import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
+import io.omnipaxos.autoconfigure.internal.EndpointPath;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -19,6 +20,7 @@ import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.PathMapper;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -67,10 +69,6 @@ class RemedyManagementConfiguration {
 			.toList();
 	}
 
-	private static String pathOf(WebEndpointProperties web) {
-		return web.getBasePath() + "/" + web.getPathMapping().getOrDefault(ENDPOINT.toString(), ENDPOINT.toString());
-	}
-
 	static class NotForbidden implements Condition {
 
 		@Override
@@ -89,8 +87,8 @@ class RemedyManagementConfiguration {
 		/** Runs before Spring Security, whatever its order is. */
 		@Bean
 		FilterRegistrationBean<Filter> omniPaxosRemedyFilter(ObjectProvider<Remedies> remedies,
-				WebEndpointProperties web, DispatcherServletPath mvc) {
-			String path = mvc.getRelativePath(pathOf(web));
+				WebEndpointProperties web, ObjectProvider<PathMapper> mappers, DispatcherServletPath mvc) {
+			String path = mvc.getRelativePath(EndpointPath.of(web, mappers));
 			FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(
 					new RemedyFilter(remedies::getObject, path));
 			registration.addUrlPatterns(path, path + "/*");
@@ -106,8 +104,9 @@ class RemedyManagementConfiguration {
 
 		@Bean
 		RemedyWebFilter omniPaxosRemedyWebFilter(Remedies remedies, WebEndpointProperties web,
-				ObjectProvider<ForwardedHeaderTransformer> forwarding) {
-			return new RemedyWebFilter(remedies, pathOf(web), forwarding.stream().findAny().isPresent());
+				ObjectProvider<PathMapper> mappers, ObjectProvider<ForwardedHeaderTransformer> forwarding) {
+			return new RemedyWebFilter(remedies, EndpointPath.of(web, mappers),
+					forwarding.stream().findAny().isPresent());
 		}
 
 	}

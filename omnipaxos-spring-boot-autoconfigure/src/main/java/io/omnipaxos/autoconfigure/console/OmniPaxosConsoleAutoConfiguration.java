@@ -1,15 +1,13 @@
 package io.omnipaxos.autoconfigure.console;
 
-import java.util.concurrent.ScheduledExecutorService;
-
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpointAutoConfiguration;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosHealthContributorAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.node.OmniPaxosNode;
 
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -42,10 +40,8 @@ public final class OmniPaxosConsoleAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(OmniPaxosEndpoint.class)
-	NodeObserver omniPaxosNodeObserver(OmniPaxosNode node,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, LeaderChanges changes,
-			ProgressWatch watch) {
-		return new NodeObserver(node, scheduler, changes, watch.health());
+	NodeObserver omniPaxosNodeObserver(OmniPaxosNode node, Ticks ticks, LeaderChanges changes, ProgressWatch watch) {
+		return new NodeObserver(node, ticks.scheduler(), changes, watch.health());
 	}
 
 	@Bean
@@ -56,9 +52,8 @@ public final class OmniPaxosConsoleAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBean(OmniPaxosEndpoint.class)
-	Listeners omniPaxosConsoleListeners(OmniPaxosNode node,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ListableBeanFactory beans) {
-		return new Listeners(node, scheduler, beans);
+	Listeners omniPaxosConsoleListeners(OmniPaxosNode node, Ticks ticks, ListableBeanFactory beans) {
+		return new Listeners(node, ticks.scheduler(), beans);
 	}
 
 	@Bean

@@ -1,7 +1,6 @@
 package io.omnipaxos.autoconfigure.discovery;
 
 import java.security.SecureRandom;
-import java.util.concurrent.ScheduledExecutorService;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
@@ -11,6 +10,7 @@ import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
+import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.http.Discovery;
@@ -19,7 +19,6 @@ import jakarta.servlet.http.HttpServlet;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -105,9 +104,8 @@ public final class OmniPaxosNetworkAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	FounderWatch omniPaxosFounderWatch(OmniPaxosNode node,
-			@Qualifier("omniPaxosScheduler") ScheduledExecutorService scheduler, ApplicationContext application) {
-		return new FounderWatch(node, scheduler, application);
+	FounderWatch omniPaxosFounderWatch(OmniPaxosNode node, Ticks ticks, ApplicationContext application) {
+		return new FounderWatch(node, ticks.scheduler(), application);
 	}
 
 	@Bean

@@ -66,6 +66,23 @@ final class CalmThreads implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Runs work on the calling thread, and delays an interrupt that it already has. That
+	 * is for the first use of a data source: its wrappers may then request beans, and
+	 * another thread would wait for the lock of the thread that creates them.
+	 */
+	static <T> T callHere(Supplier<T> work) {
+		boolean interrupted = Thread.interrupted();
+		try {
+			return work.get();
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
 	/** Accepts no more work. Running work is completed. */
 	@Override
 	public void close() {

@@ -84,9 +84,7 @@ public final class JdbcNodeData implements NodeData {
 	 */
 	public static Optional<NodeIdentity> ownerOfLogs(DataSource dataSource) {
 		H2Recovery.findLastCommitsOnce(dataSource);
-		try (CalmThreads threads = new CalmThreads()) {
-			return threads.call(() -> ask(dataSource));
-		}
+		return CalmThreads.callHere(() -> ask(dataSource));
 	}
 
 	private static Optional<NodeIdentity> ask(DataSource dataSource) {

@@ -72,14 +72,8 @@ public final class JdbcStorageFactory implements StorageFactory {
 		return new Database(this.dataSource, this.dialect, this.reads, System::nanoTime);
 	}
 
-	/**
-	 * Runs on a separate thread, because it is not known yet whether interrupts harm the
-	 * database.
-	 */
 	static Dialect dialectOf(DataSource dataSource) {
-		try (CalmThreads threads = new CalmThreads()) {
-			return threads.call(() -> ask(dataSource));
-		}
+		return CalmThreads.callHere(() -> ask(dataSource));
 	}
 
 	private static Dialect ask(DataSource dataSource) {

@@ -33,6 +33,16 @@ final class HikariConnections {
 	}
 
 	/**
+	 * Returns whether a data source has a pool with credentials. Their provider may
+	 * request beans when it is first asked, which only the thread that creates beans may
+	 * do.
+	 */
+	static boolean hasCredentials(DataSource dataSource) throws SQLException {
+		HikariDataSource pool = poolOf(dataSource);
+		return pool != null && credentialsOf(pool) != null;
+	}
+
+	/**
 	 * Returns a new connection, or {@code null} if a data source has no such pool.
 	 * @param url replaces that of the pool, if present
 	 */

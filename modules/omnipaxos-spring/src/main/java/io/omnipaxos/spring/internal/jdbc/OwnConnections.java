@@ -78,7 +78,7 @@ public final class OwnConnections extends AbstractDataSource {
 	 * pool, if that is one of HikariCP.
 	 */
 	public static Optional<OwnConnections> at(String url, DataSource dataSource) throws SQLException {
-		return (HAS_HIKARI && HikariConnections.poolOf(dataSource) != null)
+		return (HAS_HIKARI && HikariConnections.hasCredentials(dataSource))
 				? Optional.of(new OwnConnections(dataSource, true, url)) : Optional.empty();
 	}
 

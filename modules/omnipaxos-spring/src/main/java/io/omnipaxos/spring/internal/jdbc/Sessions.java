@@ -41,14 +41,16 @@ enum Sessions {
 		}
 
 		/**
-		 * Each round has a new transaction, because {@code CREATE INDEX CONCURRENTLY} waits
-		 * for older ones. It begins in the same request, so a pooler keeps the session. Only
-		 * the user that has logged in sees its sessions, and may end them.
+		 * Each round has a new transaction, because {@code CREATE INDEX CONCURRENTLY}
+		 * waits for older ones. It begins in the same request, so a pooler keeps the
+		 * session. Only the user that has logged in sees its sessions, and may end them.
 		 */
 		@Override
 		void vouch(Connection watch, Collection<Long> before, Collection<Long> now) throws SQLException {
-			Statements.run(watch, "ROLLBACK; BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL ROLE NONE; %s%s; SELECT 1%s"
-					.formatted(IDLE_LIMIT, SILENCE.toMillis(), each(", pg_try_advisory_xact_lock_shared(" + VOUCHER + ", %s)", now)));
+			Statements.run(watch,
+					"ROLLBACK; BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL ROLE NONE; %s%s; SELECT 1%s".formatted(
+							IDLE_LIMIT, SILENCE.toMillis(),
+							each(", pg_try_advisory_xact_lock_shared(" + VOUCHER + ", %s)", now)));
 		}
 
 		@Override

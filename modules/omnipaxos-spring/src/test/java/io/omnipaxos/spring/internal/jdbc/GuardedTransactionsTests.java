@@ -120,10 +120,10 @@ class GuardedTransactionsTests {
 
 	private static String withNewUser(String url) {
 		String user = "user_" + UUID.randomUUID().toString().replace("-", "");
-		new JdbcTemplate(new DriverManagerDataSource(url)).execute(
-				("CREATE USER %1$s IN ROLE pg_read_all_stats, pg_signal_backend;"
-				+ " GRANT USAGE ON SCHEMA %2$s TO %1$s; GRANT ALL ON ALL TABLES IN SCHEMA %2$s TO %1$s")
-					.formatted(user, url.substring(url.lastIndexOf('=') + 1)));
+		new JdbcTemplate(new DriverManagerDataSource(url))
+			.execute(("CREATE USER %1$s IN ROLE pg_read_all_stats, pg_signal_backend;"
+					+ " GRANT USAGE ON SCHEMA %2$s TO %1$s; GRANT ALL ON ALL TABLES IN SCHEMA %2$s TO %1$s")
+				.formatted(user, url.substring(url.lastIndexOf('=') + 1)));
 		return url.replace("user=postgres", "user=" + user);
 	}
 
