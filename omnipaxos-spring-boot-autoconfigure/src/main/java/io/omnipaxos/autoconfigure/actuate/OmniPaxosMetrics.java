@@ -4,9 +4,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -37,6 +36,7 @@ import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -48,6 +48,8 @@ import org.springframework.context.event.EventListener;
 public class OmniPaxosMetrics implements MeterBinder {
 
 	private static final String CONNECTED = "omnipaxos.peer.connected";
+
+	private static final String PEER_LAG = "omnipaxos.peer.lag";
 
 	private static final String PEER = "peer";
 
@@ -61,7 +63,8 @@ public class OmniPaxosMetrics implements MeterBinder {
 
 	private final @Nullable NodeHealth health;
 
-	private final Queue<MeterRegistry> registries = new ConcurrentLinkedQueue<>();
+	/** The logs and states that have their meters in each registry. */
+	private final Map<MeterRegistry, Set<Object>> bound = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates meters.
@@ -88,22 +91,51 @@ public class OmniPaxosMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		for (ReplicatedLog<?> log : this.node.logs()) {
-			bindCounters(log.name(), registry);
-			bindGauges(log, registry);
-			if (this.health != null) {
-				bindReasons(log, this.health, registry);
+		List<Replicated<?>> given = this.states.get().distinct().toList();
+		bindNew(registry);
+		given.stream()
+			.filter((state) -> !Replicated.allOn(this.node).contains(state))
+			.forEach((state) -> bindLater(state, registry));
+	}
+
+	/**
+	 * Lazy beans add their logs until the node starts. A cluster that was found has a
+	 * leader before its members change.
+	 */
+	@EventListener({ ContextRefreshedEvent.class, MembersChangedEvent.class, LeaderChangedEvent.class })
+	void nodeChanged() {
+		this.bound.keySet().forEach(this::bindNew);
+	}
+
+	private void bindNew(MeterRegistry registry) {
+		Set<Object> known = this.bound.computeIfAbsent(registry, (first) -> ConcurrentHashMap.newKeySet());
+		for (Replicated<?> state : Replicated.allOn(this.node)) {
+			if (known.add(state)) {
+				bindLater(state, registry);
+				bindSize(state.log(), registry);
 			}
 		}
-		Stream.concat(this.states.get(), Replicated.allOn(this.node).stream())
-			.distinct()
-			.forEach((state) -> bindLater(state, registry));
-		Replicated.allOn(this.node).forEach((state) -> bindSize(state.log(), registry));
+		for (ReplicatedLog<?> log : this.node.logs()) {
+			if (known.add(log.name())) {
+				bindCounters(log.name(), registry);
+				bindGauges(log, registry);
+				bindSubscriptions(log.name(), registry);
+				if (this.health != null) {
+					bindReasons(log, this.health, registry);
+				}
+			}
+		}
 		bindPeers(registry);
-		this.registries.add(registry);
-		this.node.whenFollowed((log, subscription) -> bindSubscription(log, subscription, registry));
+	}
+
+	private void bindSubscriptions(String name, MeterRegistry registry) {
+		this.node.whenFollowed((log, subscription) -> {
+			if (log.equals(name)) {
+				bindSubscription(log, subscription, registry);
+			}
+		});
 		this.node.whenLeft((log, subscription) -> Stream.of(SUBSCRIPTION_LAG, SUBSCRIPTION_DELAY)
-			.flatMap((name) -> registry.find(name).tags("log", log, "subscription", subscription).gauges().stream())
+			.flatMap((meter) -> registry.find(meter).tags("log", log, "subscription", subscription).gauges().stream())
 			.forEach(registry::remove));
 	}
 
@@ -138,9 +170,12 @@ public class OmniPaxosMetrics implements MeterBinder {
 		List<String> peers = peers().map(this.node::nameOf).toList();
 		for (String peer : peers) {
 			if (registry.find(CONNECTED).tag(PEER, peer).gauge() == null) {
-				this.node.logs().forEach((log) -> bindLag(log, peer, registry));
 				bindStream(peer, registry);
 			}
+			this.node.logs()
+				.stream()
+				.filter((log) -> registry.find(PEER_LAG).tags("log", log.name(), PEER, peer).gauge() == null)
+				.forEach((log) -> bindLag(log, peer, registry));
 		}
 		Set<String> gone = new HashSet<>(this.node.transport().names().values());
 		peers.forEach(gone::remove);
@@ -155,12 +190,6 @@ public class OmniPaxosMetrics implements MeterBinder {
 		return Participants.votersOf(this.node)
 			.stream()
 			.filter((one) -> !one.equals(this.node.config().server().pid()));
-	}
-
-	/** A cluster that was found has a leader before its members change. */
-	@EventListener({ MembersChangedEvent.class, LeaderChangedEvent.class })
-	void peersChanged() {
-		this.registries.forEach(this::bindPeers);
 	}
 
 	private void bindSubscription(String log, String subscription, MeterRegistry registry) {
@@ -274,7 +303,7 @@ public class OmniPaxosMetrics implements MeterBinder {
 	}
 
 	private void bindLag(ReplicatedLog<?> log, String peer, MeterRegistry registry) {
-		Gauge.builder("omnipaxos.peer.lag", log, (source) -> lag(source.status(), peer))
+		Gauge.builder(PEER_LAG, log, (source) -> lag(source.status(), peer))
 			.description("Entries that this node has decided, and the peer has not, as far as this node knows")
 			.tags("log", log.name(), PEER, peer)
 			.register(registry);
