@@ -66,6 +66,12 @@ record StoredJson(Mapper mapper, boolean needsType, String json) {
 		/** The mapper of the application. */
 		APPLICATION("\t"),
 
+		/**
+		 * The default mapper, with final fields and exact timestamps. Release 0.0.7 takes
+		 * it for the next one.
+		 */
+		THOROUGH(" \n"),
+
 		/** The default mapper, where it says that constants of enums have their names. */
 		BY_NAME(" "),
 

@@ -29,10 +29,8 @@ import io.omnipaxos.work.StoredJson.Mapper;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.introspect.ClassIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -42,7 +40,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class Values {
 
-	private static final Codecs STANDARD = new Codecs(null, false);
+	private static final Codecs STANDARD = new Codecs((sorted) -> JsonCodec.inOrder(null, sorted));
+
+	private static final Codecs THOROUGH = new Codecs(JsonCodec::thorough);
 
 	static final Values DEFAULT = new Values(null);
 
@@ -51,7 +51,7 @@ final class Values {
 	private final @Nullable Codecs own;
 
 	Values(@Nullable JsonMapper mapper) {
-		this.own = (mapper != null) ? new Codecs(mapper, false) : null;
+		this.own = (mapper != null) ? new Codecs((sorted) -> JsonCodec.inOrder(mapper, sorted)) : null;
 	}
 
 	/**
@@ -130,23 +130,39 @@ final class Values {
 			return (value != null) ? write(type, value, false) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			if (codecs(type) != STANDARD) {
-				throw ex;
+			if (codecs(type) == STANDARD) {
+				try {
+					return new String(JsonCodec.of(type).encode(Objects.requireNonNull(value)), StandardCharsets.UTF_8);
+				}
+				catch (IllegalArgumentException again) {
+					ex.addSuppressed(again);
+				}
 			}
-			return new String(JsonCodec.of(type).encode(Objects.requireNonNull(value)), StandardCharsets.UTF_8);
+			throw ex;
 		}
 	}
 
 	private String write(Type type, Object value, boolean sorted) {
 		try {
-			return (sorted ? STANDARD.sorted() : STANDARD).write(type, value);
+			return writeUsually(type, value, sorted);
+		}
+		catch (IllegalArgumentException ex) {
+			if (codecs(type) != STANDARD) {
+				throw ex;
+			}
+			return new StoredJson(Mapper.THOROUGH, false, THOROUGH.write(type, value, sorted)).text();
+		}
+	}
+
+	private String writeUsually(Type type, Object value, boolean sorted) {
+		try {
+			return STANDARD.write(type, value, sorted);
 		}
 		catch (IllegalArgumentException ex) {
 			if (this.own == null) {
 				throw ex;
 			}
-			return new StoredJson(Mapper.APPLICATION, false, (sorted ? this.own.sorted() : this.own).write(type, value))
-				.text();
+			return new StoredJson(Mapper.APPLICATION, false, this.own.write(type, value, sorted)).text();
 		}
 	}
 
@@ -251,16 +267,13 @@ final class Values {
 		if (stored.needsType() && isVague(type)) {
 			throw new IllegalArgumentException(askForType(type));
 		}
-		Codecs codecs = (this.own != null && stored.mapper() == Mapper.APPLICATION) ? this.own : codecs(type);
-		JsonCodec<Object> codec = codecs.of(type);
-		Object value = codec.decode(json.getBytes(StandardCharsets.UTF_8), (owner, name) -> {
-			if (!codecs.writes(owner, name)) {
-				dropped.add(new Component(owner, name));
-			}
-		});
+		Codecs codecs = (stored.mapper() == Mapper.THOROUGH) ? THOROUGH
+				: (this.own != null && stored.mapper() == Mapper.APPLICATION) ? this.own : codecs(type);
+		Object value = codecs.of(type)
+			.decode(json.getBytes(StandardCharsets.UTF_8), (owner, name) -> dropped.add(new Component(owner, name)));
 		// Jackson takes a number for the position of a constant.
 		if (value instanceof Enum<?> && stored.scalar().matches("\\d+")
-				&& !StoredJson.parse(codecs.write(type, value)).scalar().equals(stored.scalar())) {
+				&& !StoredJson.parse(codecs.write(type, value, false)).scalar().equals(stored.scalar())) {
 			throw new IllegalArgumentException("Not a %s: %s".formatted(type.getTypeName(), stored.json()));
 		}
 		return value;
@@ -275,56 +288,37 @@ final class Values {
 	/** The codecs of one mapper. */
 	private static final class Codecs {
 
-		private final Function<Type, JsonCodec<Object>> factory;
+		private final Function<Boolean, Function<Type, JsonCodec<Object>>> factoryIfSorted;
 
-		private final Map<Type, JsonCodec<Object>> known = new ConcurrentHashMap<>();
+		/** Each is created for its first value. */
+		private final Map<Boolean, Function<Type, JsonCodec<Object>>> factories = new ConcurrentHashMap<>();
 
-		private final @Nullable JsonMapper mapper;
+		private final Map<Type, JsonCodec<Object>> plain = new ConcurrentHashMap<>();
 
-		/** Created for the first answer or message. */
-		private @Nullable Codecs sorted;
+		private final Map<Type, JsonCodec<Object>> sorting = new ConcurrentHashMap<>();
 
-		Codecs(@Nullable JsonMapper mapper, boolean sorted) {
-			this.mapper = mapper;
-			this.factory = JsonCodec.inOrder(mapper, sorted);
+		Codecs(Function<Boolean, Function<Type, JsonCodec<Object>>> factoryIfSorted) {
+			this.factoryIfSorted = factoryIfSorted;
 		}
 
-		synchronized Codecs sorted() {
-			if (this.sorted == null) {
-				this.sorted = new Codecs(this.mapper, true);
-			}
-			return this.sorted;
-		}
-
-		String write(Type type, Object value) {
-			return new String(of(type).encode(value), StandardCharsets.UTF_8);
-		}
-
-		/**
-		 * The application's mapper may write computed getters, which it does not read.
-		 */
-		boolean writes(Class<?> owner, String name) {
-			if (this.mapper == null) {
-				return false;
-			}
-			ClassIntrospector classes = this.mapper.serializationConfig().classIntrospectorInstance();
-			JavaType type = this.mapper.constructType(owner);
-			return classes.introspectForSerialization(type, classes.introspectClassAnnotations(type))
-				.findProperties()
-				.stream()
-				.anyMatch((property) -> property.getName().equals(name));
+		String write(Type type, Object value, boolean sorted) {
+			return new String(of(type, sorted).encode(value), StandardCharsets.UTF_8);
 		}
 
 		JsonCodec<Object> of(Type type) {
-			return this.known.computeIfAbsent(type, this::create);
+			return of(type, false);
 		}
 
-		private JsonCodec<Object> create(Type type) {
+		private JsonCodec<Object> of(Type type, boolean sorted) {
+			return (sorted ? this.sorting : this.plain).computeIfAbsent(type, (first) -> create(type, sorted));
+		}
+
+		private JsonCodec<Object> create(Type type, boolean sorted) {
 			if (JsonMapper.shared().constructType(type).isTypeOrSubTypeOf(Future.class)) {
 				throw new IllegalArgumentException("%s can't be stored: wait for it in a step, and return its result"
 					.formatted(type.getTypeName()));
 			}
-			JsonCodec<Object> codec = this.factory
+			JsonCodec<Object> codec = this.factories.computeIfAbsent(sorted, this.factoryIfSorted)
 				.apply((type instanceof Class<?> single) ? MethodType.methodType(single).wrap().returnType() : type);
 			if (!codec.flaws().isEmpty()) {
 				throw new IllegalArgumentException("%s can't be stored: %s".formatted(type.getTypeName(),

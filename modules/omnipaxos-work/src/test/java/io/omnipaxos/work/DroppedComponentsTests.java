@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.omnipaxos.work.DroppedComponents.Component;
 import io.omnipaxos.work.UserCommand.Start;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +85,25 @@ class DroppedComponentsTests {
 	}
 
 	@Test
+	void whatAnUnchangedClassWritesIsNeverDropped() {
+		Basket basket = new Basket(List.of(new Card(1), new Card(2)), new Card(3), new Plan("x"));
+		Set<Component> dropped = new HashSet<>();
+
+		assertThat(Values.DEFAULT.read(Basket.class, Values.DEFAULT.write(Basket.class, basket), dropped))
+			.isEqualTo(basket);
+		assertThat(dropped).isEmpty();
+	}
+
+	@Test
+	void aVisibleTypeIdHidesNoLossAndIsNoRenamedComponent() {
+		Set<Component> dropped = new HashSet<>();
+		Values.DEFAULT.read(Payment.class, "{\"type\": \"card\", \"cents\": 1, \"fee\": 2}", dropped);
+
+		assertThat(dropped).containsExactly(new Component(Card.class, "fee"));
+		assertThat(Values.DEFAULT.read(Payment.class, "{\"type\": \"card\"}")).isEqualTo(new Card(0));
+	}
+
+	@Test
 	@Tag("full")
 	void anAnswerIsLeftToALaterRelease() {
 		try (WorkCluster mixed = new WorkCluster(new OwnRelease(new Plans()))) {
@@ -110,6 +131,19 @@ class DroppedComponentsTests {
 			return this.use.isEmpty();
 		}
 
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type", visible = true)
+	@JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
+	interface Payment {
+
+	}
+
+	record Card(int cents) implements Payment {
+	}
+
+	record Basket(List<Payment> payments,
+			@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind", visible = true) Payment deposit, Plan plan) {
 	}
 
 	record NextPlan(String use, String coupon) {

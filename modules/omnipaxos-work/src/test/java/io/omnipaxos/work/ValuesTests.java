@@ -4,7 +4,10 @@ import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,14 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.context.ApplicationEvent;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -155,6 +164,115 @@ class ValuesTests {
 		assertThat(values.read(Money.class, values.write(Money.class, new Euros(5)))).isEqualTo(new Euros(5));
 		assertThat(values.write(Euros.class, new Euros(5))).as("what the previous release reads")
 			.isEqualTo("{\"cents\":5}");
+	}
+
+	@Test
+	void usualEventsComeBackAsTheyWere() {
+		Stamped stamped = new Stamped("17", TimeUnit.DAYS);
+		Timestamp now = Timestamp.from(Instant.parse("2026-01-02T03:04:05.678901Z"));
+		Type created = new TypeReference<Created<String>>() {
+		}.getType();
+
+		assertThat(again(Stamped.class, stamped)).usingRecursiveComparison().isEqualTo(stamped);
+		assertThat(again(created, new Created<>("17"))).isEqualTo(new Created<>("17"));
+		assertThat(again(Due.class, new Due(now, null))).isEqualTo(new Due(Date.from(now.toInstant()), null));
+		assertThat(again(Due.class, new Due(null, now))).isEqualTo(new Due(null, now));
+		Placed placed = new Placed("shop");
+		assertThat(again(Placed.class, placed)).usingRecursiveComparison().isEqualTo(placed);
+	}
+
+	@Test
+	void theDefaultMapperOfThePreviousReleaseReadsThem() {
+		String stamped = Values.DEFAULT.write(Stamped.class, new Stamped("17", TimeUnit.DAYS));
+		String due = Values.DEFAULT.write(Due.class,
+				new Due(null, Timestamp.from(Instant.parse("2026-01-02T03:04:05.678901Z"))));
+
+		assertThat(JsonCodec.<Stamped>of(Stamped.class).decode(stamped.getBytes(StandardCharsets.UTF_8)).getUnit())
+			.isEqualTo(TimeUnit.DAYS);
+		assertThat(JsonCodec.<Due>of(Due.class).decode(due.getBytes(StandardCharsets.UTF_8)).exact().toInstant())
+			.isEqualTo("2026-01-02T03:04:05.678Z");
+	}
+
+	@Test
+	void aFinalFieldThatTheConstructorComputesIsComputedAgain() {
+		assertThat(Values.DEFAULT.read(Total.class, "{\"cents\": 5, \"text\": \"five\"}")).extracting("text")
+			.isEqualTo("5 cents");
+	}
+
+	@Test
+	void aRefusalNamesThePartThatNoMapperRestores() {
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> Values.DEFAULT.write(Mail.class,
+					new Mail(new Stamped("17", TimeUnit.DAYS), Map.of("order", UUID.randomUUID()))))
+			.withMessageContaining("model{} is a UUID");
+	}
+
+	private static Object again(Type type, Object value) {
+		return Values.DEFAULT.read(type, Values.DEFAULT.write(type, value));
+	}
+
+	public static class Stamped {
+
+		private final String id;
+
+		private final TimeUnit unit;
+
+		private final UUID event = UUID.randomUUID();
+
+		public Stamped(String id, TimeUnit unit) {
+			this.id = id;
+			this.unit = unit;
+		}
+
+		public String getId() {
+			return this.id;
+		}
+
+		public TimeUnit getUnit() {
+			return this.unit;
+		}
+
+		public UUID getEvent() {
+			return this.event;
+		}
+
+	}
+
+	public static class Placed extends ApplicationEvent {
+
+		public Placed(String source) {
+			super(source);
+		}
+
+	}
+
+	public static class Total {
+
+		public final int cents;
+
+		public final String text;
+
+		@JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+		public Total(int cents) {
+			this.cents = cents;
+			this.text = cents + " cents";
+		}
+
+	}
+
+	record Created<T>(T value) implements ResolvableTypeProvider {
+
+		@Override
+		public ResolvableType getResolvableType() {
+			return ResolvableType.forClassWithGenerics(Created.class, this.value.getClass());
+		}
+
+	}
+
+	record Due(Date date, Timestamp exact) {
+	}
+
+	record Mail(Stamped cause, Map<String, Object> model) {
 	}
 
 	record Pair<T>(T first, T second) {

@@ -3,6 +3,7 @@ package io.omnipaxos.objects.internal.json;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,7 +47,16 @@ record Components(Map<String, Set<String>> names, Set<String> others, boolean op
 		if (ignorals != null) {
 			others.addAll(ignorals.findIgnoredForDeserialization());
 		}
+		typeId(config, description).ifPresent(others::add);
 		return new Components(names, others, hasAnySetter(config, description));
+	}
+
+	/** Jackson passes a visible type ID on to the type, like a component. */
+	private static Optional<String> typeId(DeserializationConfig config, BeanDescription description) {
+		return Optional
+			.ofNullable(config.getAnnotationIntrospector().findPolymorphicTypeInfo(config, description.getClassInfo()))
+			.map((id) -> (id.getPropertyName() != null) ? id.getPropertyName()
+					: id.getIdType().getDefaultPropertyName());
 	}
 
 	/**

@@ -16,6 +16,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.EnumFeature;
@@ -142,6 +143,12 @@ public final class JsonCodec<T> {
 		return (type) -> new JsonCodec<>(used, type, false, mapper == null, true);
 	}
 
+	/** Returns the same with the {@link ThoroughMapper}. */
+	public static Function<Type, JsonCodec<Object>> thorough(boolean sorted) {
+		JsonMapper used = sorted ? LogMapper.sorting(ThoroughMapper.INSTANCE) : ThoroughMapper.INSTANCE;
+		return (type) -> new JsonCodec<>(used, type, false, true, true);
+	}
+
 	/**
 	 * Returns the parts of this type that certainly can't be restored, as far as this is
 	 * known without a value.
@@ -257,10 +264,23 @@ public final class JsonCodec<T> {
 
 	/**
 	 * Does the same, and reports the components that it drops.
-	 * @param dropped gets the class and the name of each, maybe several times
+	 * @param dropped gets the class and the name of each
 	 */
 	public T decode(byte[] bytes, BiConsumer<Class<?>, String> dropped) {
-		return decode(bytes, 0, (reading) -> reading.withHandler(new UnknownComponents(dropped)));
+		UnknownComponents unknown = new UnknownComponents();
+		T value = decode(bytes, 0, (reading) -> reading.withHandler(unknown));
+		unknown.reportLost(() -> this.reader.readTree(bytes), () -> writeAgain(value), dropped);
+		return value;
+	}
+
+	private JsonNode writeAgain(T value) {
+		try {
+			return this.reader.readTree(this.writer.writeValueAsBytes(value));
+		}
+		catch (JacksonException ex) {
+			// It can still be used, but none of its components would be stored again.
+			return this.reader.createObjectNode();
+		}
 	}
 
 	private T decode(byte[] bytes, int from, UnaryOperator<ObjectReader> settings) {

@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Date;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -37,7 +38,7 @@ final class Likeness {
 	/** Fields that have to be restored, by class. */
 	private final Map<Class<?>, List<Field>> fields = new ConcurrentHashMap<>();
 
-	/** Whether a number has to keep its class. */
+	/** Whether a number has to keep its class, as in workflows. A date need not there. */
 	private final boolean exact;
 
 	Likeness(JsonMapper mapper, boolean exact) {
@@ -129,7 +130,7 @@ final class Likeness {
 			if (was instanceof Map<?, ?> before && is instanceof Map<?, ?> after) {
 				return compareMaps(before, after, path);
 			}
-			if (!Likeness.this.exact && isSameNumber(was, is)
+			if ((Likeness.this.exact ? isSameDate(was, is) : isSameNumber(was, is))
 					|| was instanceof JsonNode && was.toString().equals(is.toString())) {
 				return null;
 			}
@@ -158,6 +159,11 @@ final class Likeness {
 		private static boolean isSameNumber(Object was, Object is) {
 			return was instanceof Number && is instanceof Number && was.getClass() != is.getClass()
 					&& was.toString().equals(is.toString());
+		}
+
+		/** A database puts a {@code Timestamp} into a {@code Date}. */
+		private static boolean isSameDate(Object was, Object is) {
+			return is.getClass() == Date.class && isOfTheJdk(was.getClass()) && is.equals(was);
 		}
 
 		private static boolean isSameOfTheJdk(Object was, Object is) {

@@ -11,6 +11,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 
 /**
@@ -33,6 +34,13 @@ class WholeIntrospector extends JacksonAnnotationIntrospector {
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
 		return super.findPropertyIgnoralByName(config, annotated).withoutIgnoreUnknown();
+	}
+
+	/** Spring asks a generic event for its type, which is no part of the event. */
+	@Override
+	public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
+		return super.hasIgnoreMarker(config, member) || (member.getName().equals("getResolvableType")
+				&& member.getRawType().getName().equals("org.springframework.core.ResolvableType"));
 	}
 
 	@Override
