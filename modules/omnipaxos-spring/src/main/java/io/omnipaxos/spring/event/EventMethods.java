@@ -1,26 +1,27 @@
 package io.omnipaxos.spring.event;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Event;
+import io.omnipaxos.spring.event.ProjectionMethod.Transaction;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 
 /** The methods of a projection. For one thread. */
 final class EventMethods {
 
-	private final Object bean;
-
 	private final List<Taking> taking;
 
-	private final @Nullable Method startOver;
+	private final @Nullable ProjectionMethod startOver;
 
 	/** Returns the methods that accept events of a class. */
 	private final Map<Class<?>, List<Taking>> byClass = new HashMap<>();
@@ -31,9 +32,9 @@ final class EventMethods {
 	 * @param check is called for each of its methods
 	 * @throws IllegalStateException if its methods can't be called
 	 */
-	EventMethods(Map.Entry<String, Class<?>> found, Object bean, Consumer<AnnotatedMethod> check) {
-		this.bean = bean;
-		this.taking = methods(found, OnEvents.class).stream().map((method) -> Taking.of(method, bean)).toList();
+	EventMethods(ConfigurableBeanFactory beans, Map.Entry<String, Class<?>> found, Consumer<AnnotatedMethod> check) {
+		Object bean = beans.getBean(found.getKey());
+		this.taking = methods(found, OnEvents.class).stream().map((method) -> Taking.of(beans, bean, method)).toList();
 		if (this.taking.isEmpty()) {
 			throw new IllegalStateException(
 					"%s is a projection without a method that has @OnEvents".formatted(found.getValue().getName()));
@@ -44,7 +45,7 @@ final class EventMethods {
 				.formatted(found.getValue().getName()));
 		}
 		Stream.of(methods(found, OnEvents.class), anew).flatMap(List::stream).forEach(check);
-		this.startOver = anew.isEmpty() ? null : anew.get(0).callableOn(bean);
+		this.startOver = anew.isEmpty() ? null : ProjectionMethod.of(beans, bean, anew.get(0));
 	}
 
 	private static List<AnnotatedMethod> methods(Map.Entry<String, Class<?>> bean,
@@ -71,21 +72,39 @@ final class EventMethods {
 	 * @throws IllegalStateException if not
 	 */
 	void checkStartOver(Class<?> state) {
-		if (this.startOver != null && !this.startOver.getParameterTypes()[0].isAssignableFrom(state)) {
+		if (this.startOver != null && !this.startOver.method().getParameterTypes()[0].isAssignableFrom(state)) {
 			throw new IllegalStateException(
-					"%s must accept a %s, with which it is called".formatted(this.startOver, state.getName()));
+					"%s must accept a %s, with which it is called".formatted(this.startOver.method(), state.getName()));
 		}
 	}
 
-	void startOver(Object state) {
-		if (this.startOver != null) {
-			checkStartOver(state.getClass());
-			AnnotatedMethod.call(this.startOver, this.bean, state);
-		}
+	/** Calls the method that starts over, and returns what the transaction returns. */
+	boolean startOver(Object state, Transaction transaction) {
+		checkStartOver(state.getClass());
+		return Objects.requireNonNull(this.startOver).call(state, transaction);
 	}
 
-	/** Passes events on in their order, as many at once as possible. */
-	void take(List<? extends Event<?>> events) {
+	/** Returns whether one transaction for events would begin outside of some advice. */
+	boolean wouldEncloseAdvice(List<? extends Event<?>> events) {
+		if (this.taking.stream().noneMatch((one) -> one.method().hasOuterAdvice())) {
+			return false;
+		}
+		List<Call> calls = calls(events);
+		return calls.size() > 1 && calls.stream().anyMatch((call) -> call.method().hasOuterAdvice());
+	}
+
+	/** Passes events on in one transaction, and returns what that returns. */
+	boolean take(List<? extends Event<?>> events, Transaction transaction) {
+		List<Call> calls = calls(events);
+		if (calls.size() == 1) {
+			return calls.get(0).method().call(calls.get(0).argument(), transaction);
+		}
+		return transaction.run(() -> calls.forEach((call) -> call.method().call(call.argument())));
+	}
+
+	/** Keeps the order of the events, and passes as many at once as possible. */
+	private List<Call> calls(List<? extends Event<?>> events) {
+		List<Call> calls = new ArrayList<>();
 		int from = 0;
 		while (from < events.size()) {
 			List<Taking> concerned = takingOf(events.get(from));
@@ -93,10 +112,13 @@ final class EventMethods {
 			while (to < events.size() && takingOf(events.get(to)).equals(concerned)) {
 				to++;
 			}
-			List<? extends Event<?>> together = events.subList(from, to);
-			concerned.forEach((method) -> method.call(this.bean, together));
+			for (Taking one : concerned) {
+				one.arguments(events.subList(from, to))
+					.forEach((argument) -> calls.add(new Call(one.method(), argument)));
+			}
 			from = to;
 		}
+		return calls;
 	}
 
 	private List<Taking> takingOf(Event<?> event) {
@@ -110,11 +132,11 @@ final class EventMethods {
 	 * @param method the method
 	 * @param parameter its parameter
 	 */
-	private record Taking(Method method, EventParameter parameter) {
+	private record Taking(ProjectionMethod method, EventParameter parameter) {
 
-		static Taking of(AnnotatedMethod found, Object bean) {
+		static Taking of(ConfigurableBeanFactory beans, Object bean, AnnotatedMethod found) {
 			return EventParameter.of(found)
-				.map((parameter) -> new Taking(found.callableOn(bean), parameter))
+				.map((parameter) -> new Taking(ProjectionMethod.of(beans, bean, found), parameter))
 				.orElseThrow(() -> new IllegalStateException(
 						("%s needs a single parameter with the type of the events: List<Event<Booked>>,"
 								+ " List<Booked>, Event<Booked> or Booked")
@@ -125,17 +147,16 @@ final class EventMethods {
 			return this.parameter.type();
 		}
 
-		void call(Object bean, List<? extends Event<?>> events) {
+		/** Returns the argument of each call for some events. */
+		List<Object> arguments(List<? extends Event<?>> events) {
 			List<Object> arguments = new ArrayList<>(events.size());
 			events.forEach((event) -> arguments.add(this.parameter.argument(event)));
-			if (this.parameter.many()) {
-				AnnotatedMethod.call(this.method, bean, arguments);
-			}
-			else {
-				arguments.forEach((argument) -> AnnotatedMethod.call(this.method, bean, argument));
-			}
+			return this.parameter.many() ? List.<Object>of(arguments) : arguments;
 		}
 
+	}
+
+	private record Call(ProjectionMethod method, Object argument) {
 	}
 
 }

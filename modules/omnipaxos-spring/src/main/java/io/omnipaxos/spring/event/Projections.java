@@ -78,7 +78,7 @@ public final class Projections implements SmartLifecycle {
 			Positions positions = Positions.of(this.beans, settings,
 					(guard != null) ? guard.origin().place().get() : null);
 			TransactionCheck transactions = new TransactionCheck(this.beans, settings, positions);
-			EventMethods methods = new EventMethods(found, this.beans.getBean(bean), transactions::checkMethod);
+			EventMethods methods = new EventMethods(this.beans, found, transactions::checkMethod);
 			transactions.checkDataSources(bean, this.beans.getBean(bean));
 			Source source = follow(settings, methods, positions);
 			if (guard != null) {

@@ -60,6 +60,8 @@ final class Projector {
 
 	private int attempts;
 
+	private boolean warnedOfAdvice;
+
 	Projector(Projection settings, EventMethods methods, Positions positions, Source source,
 			@Nullable EmptyStartGuard guard) {
 		this.settings = settings;
@@ -214,8 +216,8 @@ final class Projector {
 				(obstacle != null) ? obstacle : "it is new");
 		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
-			boolean done = this.positions.startOver(found, wanted, this.source.log(),
-					() -> this.methods.startOver(copy.state()));
+			boolean done = this.methods.startOver(copy.state(),
+					(work) -> this.positions.startOver(found, wanted, this.source.log(), work));
 			this.attempts = 0;
 			this.moved |= done;
 			return done ? wanted : begin();
@@ -252,7 +254,8 @@ final class Projector {
 				return;
 			}
 			int single = sizeOfFirstCommand(wanted);
-			int size = (wanted.get(0).index() < this.suspectedUntil) ? single : wanted.size();
+			boolean apart = wanted.get(0).index() < this.suspectedUntil || this.methods.wouldEncloseAdvice(wanted);
+			int size = apart ? single : wanted.size();
 			take(from, wanted.subList(0, size), size == single);
 			rest = wanted.subList(size, wanted.size());
 		}
@@ -272,7 +275,8 @@ final class Projector {
 		// exception.
 		this.position = null;
 		try {
-			move(from, to, () -> this.methods.take(events));
+			warnOfAdvice(events);
+			noteMove(to, this.methods.take(events, (work) -> this.positions.move(from, to, work)));
 		}
 		catch (RuntimeException ex) {
 			if (!single && !isOutage(ex)) {
@@ -286,6 +290,16 @@ final class Projector {
 				throw stopped(ex);
 			}
 			skip(from, to, events, ex);
+		}
+	}
+
+	/** A position can't stand between the events of one command. */
+	private void warnOfAdvice(List<? extends Event<?>> events) {
+		if (!this.warnedOfAdvice && this.methods.wouldEncloseAdvice(events)) {
+			this.warnedOfAdvice = true;
+			logger.warn("The projection {} needs several calls for one command, which share a transaction. Their advice"
+					+ " runs inside that transaction, so it can't select a tenant, or hold a lock until the commit. To"
+					+ " avoid that, take all events in one method, as a List", this.settings.name());
 		}
 	}
 
@@ -327,9 +341,12 @@ final class Projector {
 		}
 	}
 
-	/** If nothing was written, the position has changed, and is read again. */
 	private void move(Position from, Position to, Runnable work) {
-		boolean done = this.positions.move(from, to, work);
+		noteMove(to, this.positions.move(from, to, work));
+	}
+
+	/** If nothing was written, the position has changed, and is read again. */
+	private void noteMove(Position to, boolean done) {
 		this.position = done ? to : null;
 		this.standby.setOvertaken(!done && this.positions.hasSharedLogs());
 		this.moved |= done;
