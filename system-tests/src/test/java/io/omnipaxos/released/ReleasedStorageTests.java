@@ -110,6 +110,15 @@ class ReleasedStorageTests {
 			.contains("turns of 2025: [close 2025-01-03, report 2025-01-03]");
 	}
 
+	/** The data are jobs, queues, and workflows that have left the heap for their table. */
+	@Test
+	void whatTheSeventhReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
+		assertThat(open("released/kept-7.zip", "released/written-7.jar", "seventh.WrittenSeven"))
+			.filteredOn((line) -> line.endsWith(": jobs, queues and workflows, all as they were"))
+			.extracting((line) -> line.substring(0, line.indexOf(':')))
+			.containsExactly("database", "backup", "directory");
+	}
+
 	private List<String> open(String storages, String jar, String program, String... starters) throws Exception {
 		unpack(storages);
 		Path output = this.directory.resolve("output");
