@@ -65,6 +65,19 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 		rulesBeforeStart().retention(time);
 	}
 
+	/**
+	 * Asks for a format level, which decides what the cluster may write. The cluster
+	 * rises to it once no node of an older release is left, and can't be rolled back to
+	 * such a release afterwards. The level never falls. By default, a new cluster starts
+	 * at the newest level, and an upgraded one stays at that of the previous release.
+	 * Call it before the start.
+	 * @param level 7 for the formats of release 0.0.7, or 8 for those of this release
+	 * @throws IllegalArgumentException if this release does not have that level
+	 */
+	public void formatLevel(int level) {
+		this.runtime.formatLevel().request(level);
+	}
+
 	private StateRules rulesBeforeStart() {
 		if (this.runtime.hasStarted()) {
 			throw new IllegalStateException("This node was already started. Set the time for erasing before that");

@@ -14,19 +14,19 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.members.VoterRules;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NoTransport;
 import io.omnipaxos.node.internal.server.NodeRuntime;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.server.StoredConfiguration;
 import io.omnipaxos.node.internal.server.TickSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One server of a cluster, which runs its logs. Thread-safe.
@@ -482,7 +482,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			Duration tick = Objects.requireNonNullElse(this.tickInterval, NodeTimeouts.DEFAULT_TICK);
 			return new NodeRuntime(this.clusterName, NodeTimeouts.applyTo(this.config, this.tickInterval), logs,
 					factory, this.transport, new TickSource(tick, this.scheduler), this.peerClock, this.listeners,
-					this.snapshotEvery, this.keepForListeners, rules, fixed);
+					this.snapshotEvery, this.keepForListeners, rules, fixed,
+					(this.neighbour != null) ? this.neighbour.runtime.formatLevel() : new FormatLevel());
 		}
 
 	}

@@ -93,6 +93,9 @@ final class Setup {
 
 	volatile @Nullable Supplier<Shares> shares;
 
+	/** Absent for runs without a node. */
+	volatile @Nullable FormatUpgrade format;
+
 	Setup(InstantSource clock) {
 		this.clock = clock;
 	}
@@ -113,6 +116,10 @@ final class Setup {
 
 	Lookups lookups() {
 		return Objects.requireNonNull(this.lookups);
+	}
+
+	FormatUpgrade format() {
+		return Objects.requireNonNull(this.format);
 	}
 
 	Shares shares() {

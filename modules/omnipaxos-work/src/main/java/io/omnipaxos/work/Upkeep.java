@@ -74,6 +74,7 @@ final class Upkeep {
 		tasks.add(this.table.readLocal((works) -> works.history().activity.permits.reclaim(works, System.nanoTime())));
 		tasks.add(throttle());
 		tasks.add(this.reprieves.update());
+		tasks.add(this.setup.format().tick());
 		tasks.add(this.setup.room().tick());
 		tasks.add(this.setup.lookups().tick());
 		this.setup.timetables.values().forEach((timetable) -> tasks.add(timetable.startDue(this.table, this.worker)));

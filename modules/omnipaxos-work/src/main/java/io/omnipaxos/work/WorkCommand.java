@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
  * not known.
  * <p>
  * Their simple names are stored. Nodes of the previous release apply these commands, too,
- * so what they do must not change.
+ * so what they do must not change. A new command, or a new effect, waits for
+ * {@link WorkTable#level()}.
  * <p>
  * Snapshots also list the applied commands by their type names. Those of 0.0.5 keep the
  * names that they had there, or it would refuse every snapshot that has a new field.
  */
-sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R>
-		permits RunCommand, WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand {
+sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R> permits RunCommand,
+		WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand, FormatUpgrade.RaiseLevel {
 
 	/** NullAway does not see from the type argument that a command may return nothing. */
 	@Override

@@ -80,6 +80,7 @@ public final class WorkRunner {
 		this.setup.room = WorkRoom.of(table, clock);
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
 		this.setup.rate = new CallRate(table, this.setup.threads.callbacks());
+		this.setup.format = new FormatUpgrade(table);
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();
@@ -321,7 +322,9 @@ public final class WorkRunner {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Void> limited = Upkeep.setLimits(this.table, this.setup);
+		CompletableFuture<Void> limited = this.setup.format()
+			.tick()
+			.thenCompose((raised) -> Upkeep.setLimits(this.table, this.setup));
 		CompletableFuture<Long> joined = limited
 			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.offered().keySet()))));
 		tenure.await(joined);

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.internal.FewEvents;
@@ -97,6 +98,9 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** What it stores about the works in the database, once any may leave the heap. */
 	@Nullable Archive archive;
 
+	/** Absent until the level is raised for the first time. */
+	@Nullable Integer formatLevel;
+
 	@NotCompared
 	private final Incidents incidents = new Incidents();
 
@@ -125,6 +129,11 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	public long heapBytes() {
 		return this.footprint.total() + 2L * this.incidents.length()
 				+ ((this.archive != null) ? this.archive.heapBytes() : 0);
+	}
+
+	/** Returns the format level, on which the effect of a command may depend. */
+	int level() {
+		return (this.formatLevel != null) ? this.formatLevel : FormatLevel.FIRST;
 	}
 
 	Map<String, Work> works() {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The numbers of this library's releases, which nodes tell each other. Each release has
  * the next number, and works next to the one before and the one after it. A feature that
- * the previous release can't take part in waits for {@link #lowest}.
+ * the previous release can't take part in waits for the {@link FormatLevel}.
  */
 public final class Release {
 
@@ -21,6 +21,8 @@ public final class Release {
 
 	/** The oldest release that may run next to this one. */
 	public static final int PREVIOUS = CURRENT - 1;
+
+	public static final String PREVIOUS_NAME = "0.0.7";
 
 	/** What to do about an {@linkplain #objectionTo objection}. */
 	public static final String REMEDY = "Upgrade or roll back one release at a time, or stop all instances first:"

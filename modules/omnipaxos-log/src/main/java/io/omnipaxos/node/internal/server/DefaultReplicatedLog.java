@@ -38,6 +38,7 @@ import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the entries
  */
-public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.Source, Room.Source {
+public final class DefaultReplicatedLog<T>
+		implements ReplicatedLog<T>, Release.Source, FormatLevel.Source, Room.Source {
 
 	private final String clusterName;
 
@@ -367,8 +369,14 @@ public final class DefaultReplicatedLog<T> implements ReplicatedLog<T>, Release.
 		return this.life.room;
 	}
 
-	void shares(Room room) {
+	@Override
+	public FormatLevel formatLevel() {
+		return this.life.formatLevel;
+	}
+
+	void shares(Room room, FormatLevel formatLevel) {
 		this.life.room = room;
+		this.life.formatLevel = formatLevel;
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class LogLife {
 
 	volatile Room room = new Room();
+
+	volatile FormatLevel formatLevel = new FormatLevel();
 
 	volatile @Nullable Replica replica;
 

@@ -45,6 +45,7 @@ import io.omnipaxos.node.internal.members.OwnVote;
 import io.omnipaxos.node.internal.members.PeerStorages;
 import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.PeerReleases;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -104,6 +105,8 @@ public final class NodeRuntime implements TransportHandler {
 
 	private final PeerStorages peerStorages;
 
+	private final FormatLevel formatLevel;
+
 	private final PeerReleases releases;
 
 	private volatile @Nullable ClusterMaintenance maintenance;
@@ -129,11 +132,12 @@ public final class NodeRuntime implements TransportHandler {
 	 * @param keepForListeners most entries that are kept for a listener
 	 * @param voters how the cluster chooses its voters, or {@code null} if it does not
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
+	 * @param formatLevel what this process knows about the format level
 	 */
 	public NodeRuntime(String clusterName, OmniPaxosConfig config, Collection<DefaultReplicatedLog<?>> logs,
 			StorageFactory storage, Transport transport, TickSource ticks, LongSupplier peerClock,
 			List<NodeListener> listeners, @Nullable Long snapshotEvery, long keepForListeners,
-			@Nullable VoterRules voters, @Nullable String fixedVoters) {
+			@Nullable VoterRules voters, @Nullable String fixedVoters, FormatLevel formatLevel) {
 		this.clusterName = clusterName;
 		this.config = config;
 		this.logs = logs;
@@ -143,7 +147,8 @@ public final class NodeRuntime implements TransportHandler {
 		this.peerClock = peerClock;
 		this.listeners = List.copyOf(listeners);
 		this.stateRules = new StateRules(snapshotEvery);
-		logs.forEach((log) -> log.shares(this.stateRules.room()));
+		this.formatLevel = formatLevel;
+		logs.forEach((log) -> log.shares(this.stateRules.room(), formatLevel));
 		this.keepForListeners = keepForListeners;
 		this.voters = voters;
 		this.fixedVoters = fixedVoters;
@@ -153,11 +158,16 @@ public final class NodeRuntime implements TransportHandler {
 				logs.stream().findFirst().map(DefaultReplicatedLog::name).orElse("none"), transport);
 		this.arrivals = new Arrivals(this.exchange, this.vote, transport, () -> this.replicas);
 		this.releases = new PeerReleases(this.exchange, () -> Objects.requireNonNull(this.transportPeers).peers(),
-				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
+				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()),
+				formatLevel);
 	}
 
 	public StateRules stateRules() {
 		return this.stateRules;
+	}
+
+	public FormatLevel formatLevel() {
+		return this.formatLevel;
 	}
 
 	/** Returns the settings of the node. */
@@ -250,7 +260,7 @@ public final class NodeRuntime implements TransportHandler {
 			throw new IllegalStateException("This node was already started, so no logs can be added");
 		}
 		change.run();
-		this.logs.forEach((log) -> log.shares(this.stateRules.room()));
+		this.logs.forEach((log) -> log.shares(this.stateRules.room(), this.formatLevel));
 	}
 
 	public void start() {
@@ -360,6 +370,9 @@ public final class NodeRuntime implements TransportHandler {
 			}
 			Map<DefaultReplicatedLog<?>, StoredState> stored = new LinkedHashMap<>();
 			storages.forEach((log, storage) -> stored.put(log, storage.load()));
+			if (stored.values().stream().anyMatch((state) -> state.acceptedIndex() > 0)) {
+				this.formatLevel.markAsExisting();
+			}
 			LogBeginnings beginnings = new LogBeginnings(stored.values());
 			for (DefaultReplicatedLog<?> log : this.logs) {
 				Storage storage = Objects.requireNonNull(storages.get(log));

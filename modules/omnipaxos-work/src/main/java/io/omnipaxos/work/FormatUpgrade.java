@@ -1,0 +1,73 @@
+package io.omnipaxos.work;
+
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
+import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.Replicated;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the {@link FormatLevel} of the cluster in the table, and raises it. Thread-safe.
+ */
+final class FormatUpgrade {
+
+	private final Replicated<WorkTable> table;
+
+	private final FormatLevel level;
+
+	/** Whether the table was unused at the first read; {@code null} before that read. */
+	private volatile @Nullable Boolean wasUnused;
+
+	FormatUpgrade(Replicated<WorkTable> table) {
+		this.table = table;
+		this.level = FormatLevel.of(table.log());
+		this.level.expectStore();
+	}
+
+	/**
+	 * Called before this node joins, so that the first work of a new cluster already runs
+	 * at the newest level, and then every second.
+	 */
+	CompletableFuture<?> tick() {
+		// A node with an empty storage must not take its own table for that of the
+		// cluster.
+		return ((this.wasUnused == null) ? this.table.read(this::look) : this.table.readLocal(this::look))
+			.thenCompose((missing) -> missing.isEmpty() ? CompletableFuture.completedFuture(null)
+					: this.table.submit(new RaiseLevel(missing.getAsInt())).thenCompose((raised) -> tick()));
+	}
+
+	/** Returns the level to which the table should be raised now, if any. */
+	private OptionalInt look(WorkTable works) {
+		if (this.wasUnused == null) {
+			this.wasUnused = isUnused(works);
+		}
+		int wanted = this.level.update(works.level(), Boolean.TRUE.equals(this.wasUnused),
+				Release.lowest(this.table.log()));
+		return (wanted > works.level()) ? OptionalInt.of(wanted) : OptionalInt.empty();
+	}
+
+	/**
+	 * A shared storage was empty when a new cluster's first node opened it, even if
+	 * another node has joined since. With peers, an empty storage proves nothing.
+	 */
+	private boolean isUnused(WorkTable works) {
+		return works.latest == Work.NONE
+				&& (works.workers().isEmpty() || Participants.of(this.table.log()).shareStorage());
+	}
+
+	/** Raises the format level. A node of an older release stops at this command. */
+	record RaiseLevel(int level) implements WorkCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			table.formatLevel = Math.max(table.level(), this.level);
+			return null;
+		}
+
+	}
+
+}
