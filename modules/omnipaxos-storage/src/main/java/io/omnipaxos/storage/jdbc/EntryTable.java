@@ -28,8 +28,6 @@ final class EntryTable {
 
 	private static final String DELETE_FROM = "delete from omnipaxos_entries where log_id = ? and first_index >= ?";
 
-	private static final String DELETE_BELOW = "delete from omnipaxos_entries where log_id = ? and first_index < ?";
-
 	/** Reads the key backwards, because H2 would visit every row to find a maximum. */
 	private static final String FIRST_OF_BLOCK = "select first_index from omnipaxos_entries "
 			+ "where log_id = ? and first_index <= ? order by log_id desc, first_index desc fetch first 1 row only";
@@ -42,11 +40,8 @@ final class EntryTable {
 			+ "where log_id = ? and first_index >= ? and first_index < ? "
 			+ "order by log_id, first_index, part fetch first ? rows only";
 
-	static final String OLDEST = "select max(first_index), count(*) from (select first_index from omnipaxos_entries "
-			+ "where log_id = ? and first_index <= ? and part = 0 order by log_id, first_index "
-			+ "fetch first ? rows only) oldest";
-
-	private static final int SWEPT_BLOCKS = 100;
+	static final Sweep.Rows BELOW = new Sweep.Rows("omnipaxos_entries", "log_id", "first_index",
+			"log_id = ? and first_index < ?");
 
 	private final Connection connection;
 
@@ -60,17 +55,20 @@ final class EntryTable {
 		this.logId = logId;
 	}
 
-	/** Appends entries. */
-	void insert(long from, List<Entry> entries) throws SQLException {
+	/** Appends entries, and returns how many bytes they take. */
+	long insert(long from, List<Entry> entries) throws SQLException {
 		if (entries.isEmpty()) {
-			return;
+			return 0;
 		}
+		long bytes = 0;
 		try (PreparedStatement statement = this.connection.prepareStatement(INSERT)) {
 			for (EntryBlock block : EntryBlock.of(from, entries, BLOCK_BYTES)) {
 				addRows(statement, block);
+				bytes += block.bytes().length;
 			}
 			statement.executeBatch();
 		}
+		return bytes;
 	}
 
 	private void addRows(PreparedStatement statement, EntryBlock block) throws SQLException {
@@ -88,36 +86,32 @@ final class EntryTable {
 		}
 	}
 
-	/** Removes the entries at {@code index} and above. */
+	/**
+	 * Removes the entries at {@code index} and above. This can't be spread over several
+	 * transactions, but only concerns undecided entries, whose size the protocol limits.
+	 */
 	void cut(long index) throws SQLException {
 		List<EntryBlock> blocks = blockOf(index);
 		EntryBlock last = blocks.isEmpty() ? null : blocks.get(0);
 		if (last != null && last.first() < index && last.end() > index) {
-			delete(DELETE_FROM, last.first());
+			deleteFrom(last.first());
 			insert(last.first(), last.before(index));
 		}
 		else {
-			delete(DELETE_FROM, index);
+			deleteFrom(index);
 		}
 	}
 
-	/**
-	 * Removes some of the blocks below the one that contains {@code index}. Removing all
-	 * of them at once could take longer than a write may.
-	 * @return whether there may be more to remove
-	 */
-	boolean sweep(long index) throws SQLException {
-		return Sql.row(this.connection, this.dialect.translate(OLDEST), (row) -> {
-			int blocks = row.getInt(2);
-			if (blocks > 1) {
-				delete(DELETE_BELOW, row.getLong(1));
-			}
-			return blocks > SWEPT_BLOCKS;
-		}, this.logId, index, SWEPT_BLOCKS + 1);
+	private void deleteFrom(long index) throws SQLException {
+		Sql.change(this.connection, DELETE_FROM, this.logId, index);
 	}
 
-	private void delete(String sql, long index) throws SQLException {
-		Sql.change(this.connection, sql, this.logId, index);
+	/** Removes some of the blocks below the one that contains {@code index}. */
+	void sweep(Sweep sweep, long index) throws SQLException {
+		for (long first : Sql.rows(this.connection, this.dialect.translate(FIRST_OF_BLOCK), (row) -> row.getLong(1),
+				this.logId, index)) {
+			sweep.delete(BELOW, this.logId, first);
+		}
 	}
 
 	/** Returns the block that contains an entry, or an empty list if there is none. */

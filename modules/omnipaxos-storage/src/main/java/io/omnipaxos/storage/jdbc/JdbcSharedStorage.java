@@ -43,9 +43,6 @@ public final class JdbcSharedStorage implements SharedStorage {
 
 	private static final int MAX_NAME = 255;
 
-	/** Positions that one statement deletes, so that it ends within its timeout. */
-	private static final int SWEEP_POSITIONS = 1000;
-
 	/**
 	 * Name of a row without data, which a cluster has from a restore or move until its
 	 * first instance starts.
@@ -70,15 +67,17 @@ public final class JdbcSharedStorage implements SharedStorage {
 			and (select sum(mark) from omnipaxos_shared_batch where log_id = ? and batch_position between ? and ?) = ?
 			and (select count(*) from omnipaxos_shared_snapshot where log_id = ? and snapshot_id = ?) = ?""";
 
-	private static final String SWEEP_BATCHES = """
-			delete from omnipaxos_shared_batch where log_id = ?
-			and batch_position < (select least(snapshot_first, ?) from omnipaxos_shared_log
-				where log_id = ? and snapshot_first is not null)""";
+	private static final Sweep.Rows BATCHES = new Sweep.Rows("omnipaxos_shared_batch", "log_id", "batch_position",
+			"log_id = ? and batch_position < ?");
 
-	private static final String SWEEP_PIECES = """
-			delete from omnipaxos_shared_snapshot where log_id = ? and exists (select 1 from omnipaxos_shared_log head
-				where head.log_id = ? and head.snapshot_position >= omnipaxos_shared_snapshot.batch_position
-				and head.snapshot_id <> omnipaxos_shared_snapshot.snapshot_id)""";
+	private static final Sweep.Rows PIECES = new Sweep.Rows("omnipaxos_shared_snapshot", "log_id, snapshot_id",
+			"byte_offset", "log_id = ? and snapshot_id = ?");
+
+	private static final String HEAD = "select snapshot_first, snapshot_position, snapshot_id"
+			+ " from omnipaxos_shared_log where log_id = ? and snapshot_first is not null";
+
+	private static final String OLD_SNAPSHOT = "select snapshot_id from omnipaxos_shared_snapshot"
+			+ " where log_id = ? and snapshot_id <> ? and batch_position <= ? fetch first 1 row only";
 
 	private final KeptConnection connection;
 
@@ -259,10 +258,14 @@ public final class JdbcSharedStorage implements SharedStorage {
 
 	@Override
 	public void delete(long log) {
-		for (String table : List.of("log", "batch", "snapshot")) {
-			this.connection.write("A log can't be deleted",
-					(session) -> session.change("delete from omnipaxos_shared_" + table + " where log_id = ?", log));
+		String what = "A log can't be deleted";
+		this.connection.write(what,
+				(session) -> session.change("delete from omnipaxos_shared_log where log_id = ?", log));
+		boolean more;
+		do {
+			more = this.connection.write(what, (session) -> sweep(session, log, Kept.NOTHING));
 		}
+		while (more);
 	}
 
 	@Override
@@ -334,12 +337,20 @@ public final class JdbcSharedStorage implements SharedStorage {
 	@Override
 	public boolean sweep(long log) {
 		return this.connection.write("Old entries can't be deleted", (session) -> {
-			long oldest = Sql.row(session.connection(),
-					"select min(batch_position) from omnipaxos_shared_batch where log_id = ?", (row) -> row.getLong(1),
+			List<Kept> head = session.rows(HEAD, (row) -> new Kept(row.getLong(1), row.getLong(2), row.getLong(3)),
 					log);
-			return session.change(SWEEP_BATCHES, log, oldest + SWEEP_POSITIONS, log) > 0
-					|| session.change(SWEEP_PIECES, log, log) > 0;
+			return !head.isEmpty() && sweep(session, log, head.get(0));
 		});
+	}
+
+	private static boolean sweep(Session session, long log, Kept kept) throws SQLException {
+		Sweep sweep = new Sweep(session.connection(), session.dialect());
+		if (sweep.delete(BATCHES, log, kept.firstBatch())) {
+			return true;
+		}
+		List<Long> old = session.rows(session.dialect().translate(OLD_SNAPSHOT), (row) -> row.getLong(1), log,
+				kept.snapshotId(), kept.snapshotPosition());
+		return !old.isEmpty() && sweep.delete(PIECES, log, old.get(0));
 	}
 
 	@Override
@@ -426,6 +437,17 @@ public final class JdbcSharedStorage implements SharedStorage {
 	@Override
 	public void close() {
 		this.connection.close();
+	}
+
+	/**
+	 * What a sweep keeps: the batches from a position on, one snapshot, and those after
+	 * it.
+	 */
+	private record Kept(long firstBatch, long snapshotPosition, long snapshotId) {
+
+		/** No snapshot has the ID 0. */
+		static final Kept NOTHING = new Kept(Long.MAX_VALUE, Long.MAX_VALUE, 0);
+
 	}
 
 	/**

@@ -13,7 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a log on its reserved connection, with one transaction for each batch.
+ * Writes a log on its reserved connection, with one transaction for each batch. Compacted
+ * entries and replaced snapshots are deleted by a {@link Sweep} with each write.
  */
 final class LogWriter {
 
@@ -32,11 +33,14 @@ final class LogWriter {
 
 	private boolean lost;
 
-	/**
-	 * Whether there may be entries left that were compacted, possibly before the last
-	 * restart.
-	 */
+	/** Whether obsolete rows may be left, possibly from before the last restart. */
 	private boolean sweeping = true;
+
+	/** Whether rows of a replaced snapshot are known to be left. */
+	private boolean sweepingSnapshot;
+
+	/** Bytes that the last write has added, and that no sweep has made up for. */
+	private long addedBytes;
 
 	private final EntryTable entries;
 
@@ -61,17 +65,52 @@ final class LogWriter {
 	 * {@link #isLost() is lost}
 	 */
 	void write(WritePlan plan) throws SQLException {
-		this.row = this.dialect.writing(() -> {
-			commit(plan);
+		for (SnapshotChange change : plan.snapshots()) {
+			if (change instanceof SnapshotChange.DropAbove drop) {
+				sweepStaged(drop.number());
+			}
+		}
+		transaction(() -> {
+			apply(plan);
+			update(plan.after());
+		});
+		this.row = this.row.written(plan.after());
+		// The tables have to shrink under any load. And a snapshot may have data that
+		// were erased, so it must not wait for further writes.
+		while (this.sweepingSnapshot || (this.sweeping && this.addedBytes >= Sweep.BYTES)) {
+			transaction(() -> {
+				checkOwner();
+				sweep(plan.after());
+			});
+			this.addedBytes -= Sweep.BYTES;
+		}
+	}
+
+	/** Deletes a snapshot that was never installed, as the next one gets its number. */
+	private void sweepStaged(long installed) throws SQLException {
+		Sweep last;
+		do {
+			Sweep sweep = new Sweep(this.connection, this.dialect);
+			transaction(() -> {
+				checkOwner();
+				this.snapshots.sweep(sweep, installed + 1, Long.MAX_VALUE);
+			});
+			last = sweep;
+		}
+		while (last.isFull());
+	}
+
+	private void transaction(Statements statements) throws SQLException {
+		this.dialect.writing(() -> {
+			commit(statements);
 			force();
-			return this.row.written(plan.after());
+			return this;
 		});
 	}
 
-	private void commit(WritePlan plan) throws SQLException {
+	private void commit(Statements statements) throws SQLException {
 		try {
-			apply(plan);
-			update(plan.after());
+			statements.execute();
 			this.connection.commit();
 		}
 		catch (SQLException ex) {
@@ -91,12 +130,27 @@ final class LogWriter {
 		if (plan.cuts()) {
 			this.entries.cut(plan.cutAt());
 		}
-		this.entries.insert(plan.from(), plan.entries());
+		this.addedBytes = this.entries.insert(plan.from(), plan.entries());
 		for (SnapshotChange change : plan.snapshots()) {
-			this.snapshots.apply(change);
+			this.addedBytes += this.snapshots.apply(change);
 		}
 		if (this.sweeping || plan.dropBefore() > 0) {
-			this.sweeping = this.entries.sweep(plan.after().state().compactedIndex());
+			sweep(plan.after());
+		}
+	}
+
+	private void sweep(LogHeader header) throws SQLException {
+		Sweep sweep = new Sweep(this.connection, this.dialect);
+		// A trim removes the snapshot, but keeps its number.
+		this.snapshots.sweep(sweep, 0, header.snapshotNumber() - ((header.state().snapshot() != null) ? 1 : 0));
+		this.sweepingSnapshot = sweep.isFull();
+		this.entries.sweep(sweep, header.state().compactedIndex());
+		this.sweeping = sweep.isFull();
+	}
+
+	private void checkOwner() throws SQLException {
+		if (!Objects.equals(LogRow.lock(this.connection, this.row.name()).owner(), this.row.owner())) {
+			throw replaced();
 		}
 	}
 
@@ -105,10 +159,13 @@ final class LogWriter {
 				after.toBytes(this.row.logId(), this.row.name()), this.row.logId(), this.row.writeCount(),
 				this.row.owner());
 		if (updated != 1) {
-			throw new StorageException(
-					"Log %s was opened by another process, but can only have one owner".formatted(this.row.name()),
-					null);
+			throw replaced();
 		}
+	}
+
+	private StorageException replaced() {
+		return new StorageException(
+				"Log %s was opened by another process, but can only have one owner".formatted(this.row.name()), null);
 	}
 
 	/** Forces committed data to the disk. */
@@ -178,6 +235,13 @@ final class LogWriter {
 			// The session ends together with its connection, which also releases the log.
 			logger.warn("Returning the connection of log {} to its pool failed: {}", this.row.name(), ex.toString());
 		}
+	}
+
+	@FunctionalInterface
+	private interface Statements {
+
+		void execute() throws SQLException;
+
 	}
 
 }

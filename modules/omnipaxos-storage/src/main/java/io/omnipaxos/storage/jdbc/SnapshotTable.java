@@ -3,6 +3,7 @@ package io.omnipaxos.storage.jdbc;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.storage.format.SnapshotChunk;
@@ -18,8 +19,11 @@ final class SnapshotTable {
 	private static final String INSERT = "insert into omnipaxos_snapshot (log_id, snapshot_number, byte_offset, data) "
 			+ "values (?, ?, ?, ?)";
 
-	private static final String DELETE_UP_TO = "delete from omnipaxos_snapshot "
-			+ "where log_id = ? and snapshot_number <= ?";
+	private static final String OLDEST = "select snapshot_number from omnipaxos_snapshot where log_id = ? "
+			+ "and snapshot_number between ? and ? order by log_id, snapshot_number fetch first 1 row only";
+
+	private static final Sweep.Rows OF_SNAPSHOT = new Sweep.Rows("omnipaxos_snapshot", "log_id, snapshot_number",
+			"byte_offset", "log_id = ? and snapshot_number = ?");
 
 	private static final String DELETE_ABOVE = "delete from omnipaxos_snapshot "
 			+ "where log_id = ? and snapshot_number > ?";
@@ -42,16 +46,29 @@ final class SnapshotTable {
 		this.logId = logId;
 	}
 
-	void apply(SnapshotChange change) throws SQLException {
+	/**
+	 * Makes a change, except that a replaced snapshot is left to {@link #sweep}.
+	 * @return number of bytes that were added
+	 */
+	long apply(SnapshotChange change) throws SQLException {
 		if (change instanceof SnapshotChange.Add add) {
 			insert(add.number(), add.offset(), add.data());
+			return add.data().size();
 		}
-		else if (change instanceof SnapshotChange.DropUpTo drop) {
-			Sql.change(this.connection, DELETE_UP_TO, this.logId, drop.number());
-		}
-		else if (change instanceof SnapshotChange.DropAbove drop) {
+		if (change instanceof SnapshotChange.DropAbove drop) {
 			Sql.change(this.connection, DELETE_ABOVE, this.logId, drop.number());
 		}
+		return 0;
+	}
+
+	/** Removes some chunks of the snapshots with the numbers {@code [first, last]}. */
+	void sweep(Sweep sweep, long first, long last) throws SQLException {
+		List<Long> oldest;
+		do {
+			oldest = Sql.rows(this.connection, this.dialect.translate(OLDEST), (row) -> row.getLong(1), this.logId,
+					first, last);
+		}
+		while (!oldest.isEmpty() && sweep.delete(OF_SNAPSHOT, this.logId, oldest.get(0)));
 	}
 
 	private void insert(long number, long offset, Payload piece) throws SQLException {

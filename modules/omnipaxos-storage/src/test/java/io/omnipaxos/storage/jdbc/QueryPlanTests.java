@@ -72,7 +72,7 @@ class QueryPlanTests {
 
 	@Test
 	void aSweepVisitsTheRowsItRemoves() throws SQLException {
-		assertThat(visitedRows(EntryTable.OLDEST, 1, 900, 101)).isBetween(101, 250);
+		assertThat(visitedRows(EntryTable.BELOW.sizes(), 1, 900, 300, 101)).isBetween(101, 110);
 	}
 
 	/** A trim must not delay its write, however much there is to remove. */
@@ -80,7 +80,7 @@ class QueryPlanTests {
 	void whatIsTrimmedIsRemovedALittleWithEachWrite() throws SQLException {
 		this.storage.write(List.of(new SetDecided(ROWS, sessions(1, 1)), new Trim(ROWS - 10, sessions(1, 1))));
 		assertThat(this.storage.entries(ROWS - 11, ROWS, 1_000)).isEmpty();
-		assertThat(storedBlocks()).isBetween(ROWS - 100, ROWS - 1);
+		assertThat(storedBlocks()).isBetween(ROWS - 256, ROWS - 1);
 
 		for (int index = ROWS; index < ROWS + 12; index++) {
 			this.storage.write(List.of(new Append(index, commands(index, index + 1))));
