@@ -19,6 +19,7 @@ class StorageIdentityFailureAnalyzer extends AbstractFailureAnalyzer<StorageIden
 	private static final String ACTION = """
 			Set 'omnipaxos.cluster.name' and 'omnipaxos.server.pid' to those of the storage, or 'omnipaxos.storage' \
 			and 'spring.datasource.url' to the storage of this node.
+			If the storage was created by a start with a wrong name or ID, and never served in a cluster, delete it.
 			Never copy the storage of one node to start another.""";
 
 	private static final String LEAVING_DESCRIPTION = """

@@ -137,7 +137,7 @@ class FailureAnalyzerTests {
 
 		assertThat(output).contains("APPLICATION FAILED TO START",
 				"configured as cluster omnipaxos, node n2, but its storage was written by cluster omnipaxos, node n1",
-				"Never copy the storage of one node to start another");
+				"never served in a cluster, delete it", "Never copy the storage of one node to start another");
 	}
 
 	@Test
