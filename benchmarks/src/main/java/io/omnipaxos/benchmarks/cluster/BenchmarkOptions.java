@@ -49,6 +49,9 @@ final class BenchmarkOptions {
 	private static final OptionSpec<Integer> COMPILATION = number("compilation",
 			"Seconds of load on new processes before everything else, so that their code is compiled", 20);
 
+	private static final OptionSpec<Integer> SETTLE = number("settle",
+			"Further rounds, at most, that are not measured: they end when the rates no longer rise", 0);
+
 	private static final OptionSpec<Integer> WARMUP = number("warmup", "Seconds to warm up before each measurement", 5);
 
 	private static final OptionSpec<Integer> ROUNDS = number("rounds",
@@ -163,6 +166,10 @@ final class BenchmarkOptions {
 
 	int compilationSeconds() {
 		return this.set.valueOf(COMPILATION);
+	}
+
+	int settlingRounds() {
+		return this.set.valueOf(SETTLE);
 	}
 
 	int warmupSeconds() {

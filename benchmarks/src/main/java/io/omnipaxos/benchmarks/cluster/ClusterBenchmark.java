@@ -101,6 +101,7 @@ public final class ClusterBenchmark {
 			cluster.leader();
 		}
 		letBeCompiled(kind, cluster);
+		letSettle(kind, cluster);
 		List<ClusterLoad> loads = loads(cluster);
 		for (int round = 1; round <= this.options.rounds(); round++) {
 			for (ClusterLoad load : loads) {
@@ -126,6 +127,28 @@ public final class ClusterBenchmark {
 		for (Operation operation : this.options.operations()) {
 			load(cluster, operation, Collections.max(this.options.outstanding())).run(loaded(kind, cluster), 0,
 					seconds);
+		}
+	}
+
+	/** A load that still rises afterwards is reported, as its result may be too low. */
+	private void letSettle(SystemKind kind, ClusterProcesses cluster) throws IOException, InterruptedException {
+		List<ClusterLoad> loads = loads(cluster);
+		for (int round = 1; round <= this.options.settlingRounds(); round++) {
+			for (ClusterLoad load : loads) {
+				load.run(loaded(kind, cluster), 0, this.options.seconds());
+			}
+			List<Integer> rising = loads.stream()
+				.map((load) -> load.result(kind))
+				.filter((result) -> result.rounds().isRising())
+				.map((result) -> result.workload().outstanding())
+				.toList();
+			if (rising.isEmpty()) {
+				System.err.printf("%s has settled after %s rounds%n", kind.title(), round);
+				return;
+			}
+			if (round == this.options.settlingRounds()) {
+				System.err.printf("%s still rises after %s rounds, with %s callers%n", kind.title(), round, rising);
+			}
 		}
 	}
 

@@ -14,6 +14,15 @@ record Rounds(List<List<Long>> completed) {
 
 	private static final int WINDOW = 5;
 
+	/** A smaller gain is within the noise of a quiet machine. */
+	private static final double RISE = 1.05;
+
+	/** Returns whether the last round was clearly faster than all before it. */
+	boolean isRising() {
+		int last = this.completed.size() - 1;
+		return mean(this.completed.get(last)) > RISE * new Rounds(this.completed.subList(0, last)).rates().getMax();
+	}
+
 	/** Returns the rates of the rounds. */
 	DoubleSummaryStatistics rates() {
 		return this.completed.stream().mapToDouble(Rounds::mean).summaryStatistics();

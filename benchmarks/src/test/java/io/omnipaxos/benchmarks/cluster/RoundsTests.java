@@ -22,4 +22,11 @@ class RoundsTests {
 		assertThat(new Rounds(List.of(List.of(1L, 2L, 3L, 4L))).worstFiveSeconds()).isEmpty();
 	}
 
+	@Test
+	void roundsRiseWhileTheLastOneClearlyBeatsAllOthers() {
+		assertThat(new Rounds(List.of(List.of(100L))).isRising()).isTrue();
+		assertThat(new Rounds(List.of(List.of(100L), List.of(110L))).isRising()).isTrue();
+		assertThat(new Rounds(List.of(List.of(100L), List.of(50L), List.of(103L))).isRising()).isFalse();
+	}
+
 }
