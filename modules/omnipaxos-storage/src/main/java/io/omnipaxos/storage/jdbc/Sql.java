@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Executes statements with parameters. */
 final class Sql {
 
+	private static final String KNOWN_TO_H2 = "select exists (select 1 from INFORMATION_SCHEMA.TABLES where TABLE_NAME"
+			+ " ilike ?1 union all select 1 from INFORMATION_SCHEMA.SYNONYMS where SYNONYM_NAME ilike ?1)";
+
 	private Sql() {
 	}
 
@@ -55,12 +58,16 @@ final class Sql {
 	}
 
 	/**
-	 * Returns whether statements find a table. PostgreSQL is asked in a way that leaves
-	 * no error in its log.
+	 * Returns whether statements find a table. PostgreSQL and H2 are asked in a way that
+	 * leaves no error in their logs.
 	 */
 	static boolean hasTable(Connection connection, String table) throws SQLException {
-		if ("PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+		String product = connection.getMetaData().getDatabaseProductName();
+		if ("PostgreSQL".equals(product)) {
 			return isTrue(connection, "select to_regclass('%s') is not null".formatted(table));
+		}
+		if ("H2".equals(product) && !isTrue(connection, KNOWN_TO_H2, table)) {
+			return false;
 		}
 		try {
 			return rows(connection, "select 1 from %s where 1 = 0".formatted(table), (row) -> true).isEmpty();

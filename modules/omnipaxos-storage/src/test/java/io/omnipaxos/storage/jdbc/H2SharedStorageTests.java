@@ -1,5 +1,6 @@
 package io.omnipaxos.storage.jdbc;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -7,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
 
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.omnipaxos.core.internal.shared.Anchor;
 import io.omnipaxos.core.internal.shared.Batch;
@@ -22,6 +26,19 @@ class H2SharedStorageTests {
 
 	private static final String APPENDING = "select count(*) > 0 from information_schema.sessions"
 			+ " where executing_statement like 'insert%'";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE", ";DATABASE_TO_UPPER=FALSE" })
+	void lookingForTablesLeavesNoErrorInTheTraceFile(String settings, @TempDir Path directory) throws SQLException {
+		JdbcDataSource dataSource = new JdbcDataSource();
+		dataSource.setUrl("jdbc:h2:file:" + directory.resolve("shop") + settings);
+		try (JdbcSharedStorage storage = new JdbcSharedStorage(dataSource, "shop")) {
+			assertThat(JdbcSharedStorage.isIn(dataSource)).isFalse();
+			storage.createTables();
+			assertThat(JdbcSharedStorage.isIn(dataSource)).isTrue();
+		}
+		assertThat(directory.resolve("shop.trace.db")).doesNotExist();
+	}
 
 	/** Otherwise, a busy instance would keep a slower one from writing. */
 	@Test

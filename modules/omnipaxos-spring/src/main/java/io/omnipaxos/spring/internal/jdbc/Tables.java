@@ -32,6 +32,9 @@ public final class Tables {
 	 */
 	private static final String IN_TURN = "SELECT pg_advisory_xact_lock(-7001)";
 
+	private static final String KNOWN_TO_H2 = "SELECT 1 FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_NAME ILIKE ?1"
+			+ " UNION ALL SELECT 1 FROM INFORMATION_SCHEMA.SYNONYMS WHERE SYNONYM_NAME ILIKE ?1";
+
 	/** MySQL reports a deadlock to some of the instances that create a table together. */
 	private static final int MYSQL_DEADLOCK = 1213;
 
@@ -107,11 +110,14 @@ public final class Tables {
 		}
 	}
 
-	/** PostgreSQL is asked in a way that leaves no error in its log. */
+	/** PostgreSQL and H2 are asked in a way that leaves no error in their logs. */
 	private boolean hasInThisTransaction(Table table) {
 		if (this.transactions.isPostgreSql()) {
 			return Boolean.TRUE.equals(this.jdbc
 				.queryForObject("SELECT to_regclass('%s') IS NOT NULL".formatted(table.name()), Boolean.class));
+		}
+		if (this.transactions.server() == Server.H2 && this.jdbc.queryForList(KNOWN_TO_H2, table.name()).isEmpty()) {
+			return false;
 		}
 		try {
 			return this.jdbc.queryForList("SELECT 1 FROM %s WHERE 1 = 0".formatted(table.name())).isEmpty();
