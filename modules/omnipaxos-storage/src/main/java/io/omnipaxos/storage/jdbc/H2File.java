@@ -2,9 +2,14 @@ package io.omnipaxos.storage.jdbc;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -16,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * stored twice in two blocks. The rest consists of chunks of whole blocks, each with a
  * header and a footer; every commit writes one. Headers and footers are text, such as
  * {@code chunk:1f,len:3,version:2a}.
+ * <p>
+ * A power cut can leave any part of the chunks that were not synced. H2 accepts a chunk
+ * if it finds the header and the footer, although blocks between them may be missing.
  * <p>
  * H2's own recovery mode does not help: if commits were lost before, it takes the lost
  * ones for the latest.
@@ -37,6 +45,12 @@ final class H2File {
 
 	private static final String CHECKSUM = ",fletcher:";
 
+	/** H2's default retention time. An older chunk is assumed to be on the disk. */
+	private static final int UNSYNCED_MILLIS = 45_000;
+
+	/** A page starts with its length and a check value. */
+	private static final int PAGE_HEADER = Integer.BYTES + Short.BYTES;
+
 	private final FileChannel channel;
 
 	H2File(FileChannel channel) {
@@ -44,7 +58,7 @@ final class H2File {
 	}
 
 	/**
-	 * Updates the header to name the latest chunk, if the database was not closed
+	 * Makes H2 open the file with its latest usable chunk, if the database was not closed
 	 * properly.
 	 * @return number of the latest commit, or -1 if the header was not changed
 	 */
@@ -53,15 +67,72 @@ final class H2File {
 		if (header == null || header.containsKey("clean")) {
 			return -1;
 		}
-		Chunk latest = latestChunk();
-		if (latest == null || latest.version() == number(header, "version")) {
+		List<Chunk> chunks = chunks();
+		discardTorn(chunks);
+		Chunk latest = chunks.stream().max(Chunk.BY_TIME).orElse(null);
+		if (latest == null) {
 			return -1;
 		}
-		header.put("block", Long.toHexString(latest.block()));
-		header.put("chunk", Long.toHexString(latest.id()));
-		header.put("version", Long.toHexString(latest.version()));
-		write(header);
-		return latest.version();
+		boolean named = latest.version() == number(header, "version");
+		if (!named) {
+			header.put("block", Long.toHexString(latest.block()));
+			header.put("chunk", Long.toHexString(latest.id()));
+			header.put("version", Long.toHexString(latest.version()));
+			write(header);
+		}
+		if (Chunk.BY_TIME.compare(chunks.get(chunks.size() - 1), latest) < 0) {
+			copyToEnd(latest);
+		}
+		return named ? -1 : latest.version();
+	}
+
+	/** Erases the footers of recent chunks that lack pages, so that H2 ignores them. */
+	private void discardTorn(List<Chunk> chunks) throws IOException {
+		long since = chunks.stream().mapToLong(Chunk::time).max().orElse(0) - UNSYNCED_MILLIS;
+		for (Iterator<Chunk> all = chunks.iterator(); all.hasNext();) {
+			Chunk chunk = all.next();
+			if (chunk.time() >= since && isTorn(chunk)) {
+				write(ByteBuffer.allocate(CHUNK_FOOTER), chunk.end() - CHUNK_FOOTER);
+				all.remove();
+			}
+		}
+	}
+
+	/**
+	 * Checks the start of each page in the chunk's table of contents. Pages have no
+	 * checksum, so a missing block in the middle of a large one is not found.
+	 */
+	private boolean isTorn(Chunk chunk) throws IOException {
+		if (chunk.contents() < 0 || chunk.pages() < 0) {
+			return false;
+		}
+		LongBuffer contents = ByteBuffer.wrap(read(chunk.start() + chunk.contents(), chunk.pages() * Long.BYTES))
+			.asLongBuffer();
+		while (contents.hasRemaining()) {
+			int offset = DataUtils.getPageOffset(contents.get());
+			if (offset <= 0) {
+				return true;
+			}
+			ByteBuffer page = ByteBuffer.wrap(read(chunk.start() + offset, PAGE_HEADER));
+			int length = page.getInt();
+			if (length <= 0 || page.getShort() != (DataUtils.getCheckValue((int) chunk.id())
+					^ DataUtils.getCheckValue(offset) ^ DataUtils.getCheckValue(length))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * If the latest chunk needs one that is missing, H2 tries the chunk at the end of the
+	 * file, however old it is. Only if that fails too, it searches for the latest usable
+	 * one. H2 treats the copy as free space.
+	 */
+	private void copyToEnd(Chunk chunk) throws IOException {
+		long distance = (this.channel.size() + BLOCK - 1) / BLOCK * BLOCK - chunk.start();
+		for (long at = chunk.start(); at < chunk.end(); at += WINDOW) {
+			write(ByteBuffer.wrap(read(at, (int) Math.min(WINDOW, chunk.end() - at))), at + distance);
+		}
 	}
 
 	private @Nullable Map<String, String> header() throws IOException {
@@ -78,32 +149,33 @@ final class H2File {
 			.map((field) -> field.getKey() + ':' + field.getValue())
 			.collect(Collectors.joining(","));
 		byte[] bytes = (text + CHECKSUM + checksum(text) + '\n').getBytes(StandardCharsets.ISO_8859_1);
-		ByteBuffer blocks = ByteBuffer.allocate(HEADER_BLOCKS * BLOCK).put(0, bytes).put(BLOCK, bytes);
-		while (blocks.hasRemaining()) {
-			this.channel.write(blocks, blocks.position());
+		write(ByteBuffer.allocate(HEADER_BLOCKS * BLOCK).put(0, bytes).put(BLOCK, bytes), 0);
+	}
+
+	private void write(ByteBuffer bytes, long at) throws IOException {
+		while (bytes.hasRemaining()) {
+			this.channel.write(bytes, at + bytes.position());
 		}
 		this.channel.force(true);
 	}
 
 	/**
-	 * Checks the start of each block. Versions may be repeated after commits were lost,
-	 * and the lost chunks may still exist. So the time decides, which never decreases in
-	 * a database.
+	 * Checks the start of each block, and returns the chunks in the order of the file.
 	 */
-	private @Nullable Chunk latestChunk() throws IOException {
-		Chunk latest = null;
+	private List<Chunk> chunks() throws IOException {
+		List<Chunk> chunks = new ArrayList<>();
 		ByteBuffer window = ByteBuffer.allocateDirect(WINDOW);
 		long start = HEADER_BLOCKS * (long) BLOCK;
 		for (read(window, start); window.limit() > 0; read(window, start)) {
 			for (int at = 0; at + BLOCK <= window.limit(); at += BLOCK) {
 				Chunk chunk = beginsChunk(window, at) ? chunk(window, at, (start + at) / BLOCK) : null;
-				if (chunk != null && (latest == null || chunk.isLaterThan(latest))) {
-					latest = chunk;
+				if (chunk != null) {
+					chunks.add(chunk);
 				}
 			}
 			start += WINDOW;
 		}
-		return latest;
+		return chunks;
 	}
 
 	private static boolean beginsChunk(ByteBuffer window, int at) {
@@ -120,9 +192,10 @@ final class H2File {
 		byte[] bytes = new byte[CHUNK_HEADER];
 		window.get(at, bytes);
 		Map<String, String> header = fields(text(bytes).lines().findFirst().orElseThrow());
-		Chunk chunk = new Chunk(block, number(header, "chunk"), number(header, "version"), number(header, "time"));
-		long footer = (block + number(header, "len")) * BLOCK - CHUNK_FOOTER;
-		if (footer <= block * BLOCK) {
+		Chunk chunk = new Chunk(block, number(header, "len"), number(header, "chunk"), number(header, "version"),
+				number(header, "time"), (int) number(header, "pages"), number(header, "toc"));
+		long footer = chunk.end() - CHUNK_FOOTER;
+		if (footer <= chunk.start()) {
 			return null;
 		}
 		Map<String, String> last = checkedFields(read(footer, CHUNK_FOOTER));
@@ -189,10 +262,26 @@ final class H2File {
 		return Integer.toHexString(DataUtils.getFletcher32(bytes, 0, bytes.length));
 	}
 
-	private record Chunk(long block, long id, long version, long time) {
+	/**
+	 * The header of a chunk.
+	 *
+	 * @param contents offset of its table of contents, or -1 in old versions of H2
+	 */
+	private record Chunk(long block, long blocks, long id, long version, long time, int pages, long contents) {
 
-		boolean isLaterThan(Chunk other) {
-			return (this.time != other.time) ? this.time > other.time : this.version > other.version;
+		/**
+		 * Versions may be repeated after commits were lost, and the lost chunks may still
+		 * exist. So the time decides, which never decreases in a database.
+		 */
+		static final Comparator<Chunk> BY_TIME = Comparator.comparingLong(Chunk::time)
+			.thenComparingLong(Chunk::version);
+
+		long start() {
+			return this.block * BLOCK;
+		}
+
+		long end() {
+			return (this.block + this.blocks) * BLOCK;
 		}
 
 	}

@@ -1,0 +1,134 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageOp.Append;
+import org.h2.jdbcx.JdbcDataSource;
+
+import static io.omnipaxos.test.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.storage.StorageSamples.command;
+
+/** A log on H2 that opens the files which crashes would leave, and checks them. */
+final class CrashingLog implements AutoCloseable {
+
+	private final Path directory;
+
+	private final Random random;
+
+	private final Connection application;
+
+	private final Storage storage;
+
+	private final List<Entry> confirmed = new ArrayList<>();
+
+	private final List<String> losses = new ArrayList<>();
+
+	private Crash crash = Crash.NONE;
+
+	private int crashes;
+
+	CrashingLog(Path directory, long seed, String settings) throws SQLException {
+		this.directory = directory;
+		this.random = new Random(seed);
+		JdbcDataSource database = database(PowerCuts.newDatabase(directory.resolve("live"), this::crash) + settings);
+		this.application = database.getConnection();
+		Sql.change(this.application, "create table orders (id int primary key, note varchar)");
+		Schemas.create(database, "h2");
+		this.storage = open(database);
+	}
+
+	/** Appends an entry after some commits of the application, which are not synced. */
+	void append(int entryBytes, int commitsBefore, Crash atEachSync) throws SQLException {
+		this.crash = atEachSync;
+		for (int i = 0; i < commitsBefore; i++) {
+			Sql.change(this.application, "merge into orders values (?, ?)", this.random.nextInt(500),
+					"x".repeat(this.random.nextInt(60)));
+		}
+		Entry entry = command(this.confirmed.size(), bytes(entryBytes, this.confirmed.size()));
+		this.storage.write(List.of(new Append(this.confirmed.size(), List.of(entry))));
+		this.confirmed.add(entry);
+		this.crash = Crash.NONE;
+	}
+
+	int crashes() {
+		return this.crashes;
+	}
+
+	/** Describes each crash that has lost an entry, or damaged the database. */
+	List<String> losses() {
+		return this.losses;
+	}
+
+	long fileSize() throws IOException {
+		return Files.size(this.directory.resolve("live.mv.db"));
+	}
+
+	private void crash(PowerCuts.Disk disk) {
+		if (this.crash == Crash.NONE) {
+			return;
+		}
+		this.crashes++;
+		Path file = this.directory.resolve("crashed.mv.db");
+		try {
+			Files.deleteIfExists(DatabaseFile.counterOf(file));
+			if (this.crash == Crash.KILL) {
+				disk.kill(this.random, file);
+			}
+			else {
+				disk.cutPower(this.random, file);
+			}
+			check("jdbc:h2:file:%s;MAX_COMPACT_TIME=0;TRACE_LEVEL_FILE=0".formatted(this.directory.resolve("crashed")));
+		}
+		catch (IOException | SQLException | StorageException ex) {
+			this.losses.add("write %s: %s".formatted(this.confirmed.size(), ex));
+		}
+	}
+
+	private void check(String url) throws SQLException {
+		H2Recovery.findLastCommits(url);
+		JdbcDataSource database = database(url);
+		try (Connection connection = database.getConnection(); Storage restarted = open(database)) {
+			Sql.rows(connection, "select note from orders", (row) -> row.getString(1));
+			List<Entry> found = restarted.entries(0, this.confirmed.size(), Long.MAX_VALUE);
+			if (!found.equals(this.confirmed)) {
+				this.losses.add("write %s: only %s entries".formatted(this.confirmed.size(), found.size()));
+			}
+			long end = restarted.load().acceptedIndex();
+			restarted.write(List.of(new Append(end, List.of(command(end)))));
+		}
+	}
+
+	private static JdbcDataSource database(String url) {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setUrl(url);
+		return database;
+	}
+
+	private static Storage open(JdbcDataSource database) {
+		return new JdbcStorageFactory(database, "shop", new NodeId(1)).open("orders");
+	}
+
+	@Override
+	public void close() throws SQLException {
+		this.storage.close();
+		this.application.close();
+	}
+
+	enum Crash {
+
+		NONE, KILL, POWER_CUT
+
+	}
+
+}
