@@ -30,6 +30,8 @@ final class H2Dialect implements Dialect {
 
 	private static final Pattern IN_MEMORY = Pattern.compile("jdbc:h2:(.*/)?mem:.*");
 
+	static final String SYNC = "checkpoint sync";
+
 	private static final int ADMIN_RIGHTS_REQUIRED = 90040;
 
 	/** In upper case, in case the database is configured for case-sensitive names. */
@@ -42,6 +44,11 @@ final class H2Dialect implements Dialect {
 	private final @Nullable Path file;
 
 	private final ReentrantLock writing = new ReentrantLock();
+
+	/** Guarded by the lock for writes, like the next field. */
+	private long syncs;
+
+	private boolean reclaims = true;
 
 	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file) {
 		this.file = file;
@@ -60,7 +67,7 @@ final class H2Dialect implements Dialect {
 					+ " node", url, H2CommitFinder.class.getName());
 		}
 		try {
-			execute(connection, "checkpoint sync");
+			execute(connection, SYNC);
 			Path file = H2Recovery.fileOf(url);
 			return new H2Dialect(false, null, (file != null && Files.exists(file)) ? file : null);
 		}
@@ -117,8 +124,25 @@ final class H2Dialect implements Dialect {
 	@Override
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
-			execute(connection, "checkpoint sync");
+			writing(() -> {
+				sync(connection);
+				return connection;
+			});
 		}
+	}
+
+	private void sync(Connection connection) throws SQLException {
+		if (this.reclaims) {
+			try {
+				H2Space.syncAndReclaim(connection, ++this.syncs);
+				return;
+			}
+			catch (LinkageError ex) {
+				this.reclaims = false;
+				logger.warn("The file of this version of H2 can't be kept small: {}", ex.toString());
+			}
+		}
+		execute(connection, SYNC);
 	}
 
 	@Override

@@ -1,0 +1,64 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.nio.file.Path;
+
+import io.omnipaxos.storage.jdbc.CrashingLog.Crash;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The file of H2 stays small, and the space that it reuses costs no confirmed write. */
+@Tag("full")
+class H2SpaceTests {
+
+	private static final long SEED = Long.getLong("omnipaxos.h2.seed", 1);
+
+	private static final int WRITES = Integer.getInteger("omnipaxos.h2.writes", 60);
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void aSmallEntryTakesLessThanHalfAKilobyte() throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, "")) {
+			append(log, 3000);
+
+			assertThat(log.fileSize()).isLessThan(3000 * 500);
+		}
+	}
+
+	@Test
+	void aLongerRetentionTimeOfTheUserIsKept() throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, ";RETENTION_TIME=600000")) {
+			append(log, 100);
+
+			assertThat(log.fileSize()).isGreaterThan(100 * 4096);
+		}
+	}
+
+	/** The crashes include the third compaction. */
+	@ParameterizedTest
+	@CsvSource({ "KILL, 3", "POWER_CUT, 0", "POWER_CUT, 3" })
+	void aCrashLosesNoConfirmedEntry(Crash crash, int commitsOfTheApplication) throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, "")) {
+			append(log, 350);
+			for (int i = 0; i < WRITES; i++) {
+				log.append(30, commitsOfTheApplication, crash);
+			}
+
+			assertThat(log.crashes()).isGreaterThan(WRITES);
+			assertThat(log.losses()).as("seed " + SEED).isEmpty();
+		}
+	}
+
+	private static void append(CrashingLog log, int entries) throws Exception {
+		for (int i = 0; i < entries; i++) {
+			log.append(30, 0, Crash.NONE);
+		}
+	}
+
+}
