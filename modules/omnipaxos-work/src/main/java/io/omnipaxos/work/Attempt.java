@@ -82,6 +82,14 @@ final class Attempt {
 
 	private boolean over;
 
+	private boolean released;
+
+	/** The thread that runs the code of the step, while it does. */
+	private @Nullable Thread caller;
+
+	/** Its job was cancelled, and has used up its grace period. */
+	private volatile boolean interrupted;
+
 	/** The stored step if this attempt has failed, and another one follows. */
 	private @Nullable Step pause;
 
@@ -152,12 +160,14 @@ final class Attempt {
 		current.check((options.transactional() && setup.transactions == null)
 				? "The step '%s' needs a transaction, but the application has no transaction manager".formatted(name)
 				: null);
+		journal.crashes.check(current);
 		journal.pace(current);
 		Claimant claimant = claim(journal, current);
 		Runnable release = options.transactional() ? Objects.requireNonNull(setup.transactions).takeTurn() : () -> {
 		};
 		try {
 			journal.countStart(current, name);
+			journal.crashes.begin(current);
 			journal.confirm(current);
 		}
 		catch (RuntimeException | Error ex) {
@@ -187,7 +197,7 @@ final class Attempt {
 	private @Nullable Object run(Type type, StepCall<?> step) {
 		String json;
 		try {
-			json = callWatched(() -> callTraced(type, () -> call(step)));
+			json = callWatched(() -> callInterruptibly(() -> callTraced(type, () -> call(step))));
 		}
 		catch (Unstorable ex) {
 			throw unstorable(Objects.requireNonNull(ex.getCause()));
@@ -242,6 +252,86 @@ final class Attempt {
 			// Entities that refer to each other overflow the stack, as in hashCode.
 			throw new Unstorable(ex);
 		}
+	}
+
+	private @Nullable String callInterruptibly(Callable<@Nullable String> step) throws Exception {
+		setCaller(Thread.currentThread());
+		try {
+			checkInterrupt();
+			String json = step.call();
+			// A job may return early when it is interrupted. Only a commit shows that it
+			// is done.
+			if (this.transaction == null) {
+				checkInterrupt();
+			}
+			return json;
+		}
+		finally {
+			setCaller(null);
+		}
+	}
+
+	private synchronized void setCaller(@Nullable Thread thread) {
+		this.caller = thread;
+	}
+
+	private void checkInterrupt() throws InterruptedException {
+		if (this.interrupted) {
+			throw new InterruptedException("The job was cancelled");
+		}
+	}
+
+	/** Interrupts a cancelled job, and returns false if that was done before. */
+	synchronized boolean interrupt() {
+		if (this.interrupted) {
+			return false;
+		}
+		this.interrupted = true;
+		if (this.transaction != null) {
+			this.transaction.abandon();
+		}
+		if (this.caller != null) {
+			this.caller.interrupt();
+		}
+		return true;
+	}
+
+	/**
+	 * Lets a job end without the thread that has ignored its interrupt. Stores its result
+	 * if it has committed, as one has that hangs in a callback of the commit.
+	 */
+	void giveUp() {
+		logger.warn("The cancelled job '{}' has ignored its interrupt. Its thread keeps running, but no longer counts",
+				this.journal.work.label());
+		if (this.transaction != null && !this.transaction.abandon()) {
+			this.transaction.awaitOutcome(new Branch(null, null))
+				.map((committed) -> ended(Phase.DONE, committed.json(), this.running.attempts()))
+				.ifPresent((done) -> this.journal.host.tell(this.journal.storing(this.name, done)));
+		}
+		abort();
+	}
+
+	/**
+	 * Hung jobs would otherwise keep their locks, and all connections from other jobs.
+	 */
+	private void abort() {
+		if (this.transaction == null || this.transaction.abort()) {
+			release();
+		}
+	}
+
+	private void release() {
+		synchronized (this) {
+			if (this.released) {
+				return;
+			}
+			this.released = true;
+		}
+		this.release.run();
+	}
+
+	private boolean isJob() {
+		return this.journal.method.job() != null;
 	}
 
 	private @Nullable String callTraced(Type type, Callable<@Nullable Object> code) throws Exception {
@@ -320,10 +410,10 @@ final class Attempt {
 	private void releaseAfterCode() {
 		CompletableFuture<?> lingering = this.abandoned ? this.setup.lingering.get(this.key) : null;
 		if (lingering != null) {
-			lingering.whenComplete((json, failure) -> this.release.run());
+			lingering.whenComplete((json, failure) -> release());
 		}
 		else {
-			this.release.run();
+			release();
 		}
 	}
 
@@ -358,6 +448,9 @@ final class Attempt {
 		// No compensation must overtake the step that it undoes.
 		boolean patient = !this.branch.hasLost() || this.journal.names.hasCompensations();
 		await(result, (patient && rest.compareTo(GRACE) > 0) ? rest : GRACE);
+		if (isJob() && !result.isDone()) {
+			abort();
+		}
 		if (this.transaction == null && this.journal.names.hasCompensations() && !this.journal.isUndoing(this.branch)) {
 			awaitCommits(commits, thread, result);
 		}
@@ -394,7 +487,7 @@ final class Attempt {
 	}
 
 	private CompletableFuture<?> endOrInterruption(CompletableFuture<?> result) {
-		boolean cancellable = hasTimeout() && !this.journal.isUndoing(this.branch);
+		boolean cancellable = hasTimeout() && !isJob() && !this.journal.isUndoing(this.branch);
 		return CompletableFuture.anyOf(result, cancellable ? this.journal.cancelled : result,
 				(this.branch.lost != null) ? this.branch.lost : result);
 	}
@@ -434,6 +527,10 @@ final class Attempt {
 			throw this.branch.left;
 		}
 		this.branch.check(this.journal.misuse);
+		if (this.interrupted) {
+			// This leaves the method, without a failure to report.
+			this.journal.confirm(this.branch);
+		}
 		int attempt = this.running.attempts() + 1;
 		// The application may have closed what the step needs.
 		if (this.journal.host.isClosing() && !this.options.isFatal(thrown)) {
@@ -507,6 +604,22 @@ final class Attempt {
 					"The step '{}' of the workflow '{}' has been running for more than {} minutes. Give it a timeout",
 					ForeignText.of(this.name), this.journal.work.label(), OVERDUE.toMinutes());
 			cluster.accept(new RunCommand.Overdue(this.journal.work.id(), this.journal.turn, this.name));
+		}
+	}
+
+	/**
+	 * Tells the cluster that the end of this node is not the fault of the step.
+	 * @param cluster submits a command without waiting
+	 */
+	synchronized void reportShutdown(Consumer<Command<WorkTable, ?>> cluster) {
+		Snapshot work = this.journal.work;
+		Map<String, Integer> starts = work.starts();
+		if (!this.over && starts != null) {
+			cluster.accept(
+					new RunCommand.Begin(work.id(), this.journal.turn, this.name, starts.getOrDefault(this.name, 0)));
+		}
+		if (!this.over && isJob()) {
+			cluster.accept(this.journal.crashes.shutdown());
 		}
 	}
 

@@ -181,8 +181,11 @@ public interface DurableWork {
 	/**
 	 * Cancels a workflow. No further step begins. One that is running ends first, and is
 	 * interrupted if it has a timeout. Then its children are undone, and the steps that
-	 * the method has added with {@link Steps#onCancel} run, the last one first. A job
-	 * whose running attempt still succeeds is done.
+	 * the method has added with {@link Steps#onCancel} run, the last one first.
+	 * <p>
+	 * A running job gets five seconds, and is done if it succeeds in that time. Then it
+	 * is interrupted, and is cancelled even if it ignores that. Its transaction can no
+	 * longer commit.
 	 * @return future that completes once this is decided
 	 */
 	CompletableFuture<Void> cancel(String id);

@@ -72,6 +72,8 @@ final class Journal {
 
 	final DroppedComponents dropped = new DroppedComponents(this);
 
+	final Crashes crashes = new Crashes(this);
+
 	/** The steps of the branches that have lost a {@link Race}. */
 	final Set<String> lostSteps = ConcurrentHashMap.newKeySet();
 
@@ -270,14 +272,17 @@ final class Journal {
 		if (this.work.starts() != null) {
 			int before = this.work.starts().getOrDefault(name, 0);
 			if (before >= MAX_STARTS) {
-				throw current.leave(Why.FAILED,
-						("%s was started again %s times after its node had crashed or lost its connections, and never"
-								+ " ended. If it crashes nodes, repair it. Then retry the workflow")
-							.formatted(name.equals(Work.METHOD) ? "The method" : "The step '%s'".formatted(name),
-									before));
+				throw crashedTooOften(current, name);
 			}
 			tell(current, new Begin(this.work.id(), this.turn, name, before + 1));
 		}
+	}
+
+	static Unwind crashedTooOften(Branch current, String name) {
+		return current.leave(Why.FAILED,
+				("%s was started again %s times after its node had crashed or lost its connections, and never"
+						+ " ended. If it crashes nodes, repair it. Then retry the workflow")
+					.formatted(name.equals(Work.METHOD) ? "The method" : "The step '%s'".formatted(name), MAX_STARTS));
 	}
 
 	Store storing(String name, Step step) {

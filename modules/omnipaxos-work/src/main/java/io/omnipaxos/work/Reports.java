@@ -239,6 +239,10 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		if ((work.cancelling || atNoStep) && !work.children().isEmpty()) {
 			return "waits until its children are undone: %.2000s".formatted(work.children());
 		}
+		String pause = Crashes.reason(work);
+		if (pause != null) {
+			return pause;
+		}
 		if (current.size() <= 1) {
 			return current.isEmpty() ? null : current.get(0).getValue().reason();
 		}

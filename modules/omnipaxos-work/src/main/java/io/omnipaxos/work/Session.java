@@ -80,6 +80,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final Upkeep upkeep;
 
+	private final CancelledJobs cancelled;
+
 	private final ReleaseCheck release;
 
 	/** Waits for the locks of the other workers. */
@@ -111,6 +113,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.worker = worker;
 		this.runs = new RunThreads(setup, this::run, this::failed);
 		this.upkeep = new Upkeep(table, setup, worker, this.runs);
+		this.cancelled = new CancelledJobs(table, setup, worker, this.runs, this::run);
 		this.release = new ReleaseCheck(table, this, worker);
 		this.events = table.followEvents(WorkEvent.class, this.worker, this,
 				FollowOptions.DEFAULT.retrying().named("omnipaxos.work"));
@@ -152,10 +155,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				}
 			}
 			if (!own.isEmpty()) {
-				// Under load, a local read would wait for many later commands.
-				this.runs
-					.addAll(this.table.readAfter(events.get(events.size() - 1).index(), (works) -> tickets(works, own))
-						.join());
+				addRuns(own, events.get(events.size() - 1).index());
 			}
 			if (events.stream().anyMatch((event) -> event.value() instanceof WorkersChanged)) {
 				look();
@@ -168,12 +168,19 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		}
 	}
 
+	private void addRuns(List<Assigned> own, long index) {
+		// Under load, a local read would wait for many later commands.
+		Map<Boolean, List<Ticket>> bySuspicion = this.table.readAfter(index, (works) -> tickets(works, own)).join();
+		this.runs.addAll(bySuspicion.getOrDefault(false, List.of()));
+		bySuspicion.getOrDefault(true, List.of()).forEach((run) -> this.runs.add(run, true));
+	}
+
 	/** Events don't name the methods of their works. */
-	private static List<Ticket> tickets(WorkTable table, List<Assigned> events) {
+	private static Map<Boolean, List<Ticket>> tickets(WorkTable table, List<Assigned> events) {
 		return events.stream()
 			.filter((event) -> table.work(event.id(), event.turn()) != null)
 			.map((event) -> Ticket.of(event.id(), table.work(event.id())))
-			.toList();
+			.collect(Collectors.partitioningBy((run) -> table.work(run.id()).isSuspect()));
 	}
 
 	@Override
@@ -271,6 +278,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			}
 		});
 		this.upkeep.run();
+		this.cancelled.tick();
 		this.release.retry();
 		if (this.incomplete) {
 			this.incomplete = false;
@@ -435,7 +443,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	/** Gets no more works, and gives back those that it has no thread for. */
+	@SuppressWarnings("FutureReturnValueIgnored")
 	private void passOn() {
+		// First, because the platform may kill this process while it waits for steps.
+		this.setup.runs.values()
+			.forEach((run) -> run.attempts.forEach((attempt) -> attempt.reportShutdown(this.table::submit)));
 		Set<String> part;
 		do {
 			part = this.runs.drop(IN_ONE_ENTRY).stream().map(Ticket::id).collect(Collectors.toSet());

@@ -67,7 +67,7 @@ final class StepTransaction {
 		if (JobStep.adviceOf(journal.method) != null && !journal.isCancelling()) {
 			return false;
 		}
-		return journal.work.starts() != null && journal.host.isHeld() && journal.host.setup().transactions != null
+		return journal.crashes.mayHaveCommitted() && journal.host.isHeld() && journal.host.setup().transactions != null
 				&& ((known != null) ? !known.hasEnded() : !journal.work.steps().containsKey(name));
 	}
 
@@ -127,6 +127,11 @@ final class StepTransaction {
 	synchronized boolean abandon() {
 		this.abandoned = true;
 		return !this.committing;
+	}
+
+	/** Closes the connection of an abandoned step, and returns whether it is replaced. */
+	boolean abort() {
+		return this.transactions.abort(this.key);
 	}
 
 	synchronized boolean mayHaveCommitted() {

@@ -398,7 +398,8 @@ final class Work implements Sparse, Cloneable {
 
 	/** Returns whether it has been interrupted so often that it may crash its nodes. */
 	boolean isSuspect() {
-		return this.starts != null && this.starts.values().stream().anyMatch((count) -> count >= SUSPICIOUS_STARTS);
+		return Crashes.isSuspect(this) || (this.starts != null
+				&& this.starts.values().stream().anyMatch((count) -> count >= SUSPICIOUS_STARTS));
 	}
 
 	/** Another release may have another order of steps. */

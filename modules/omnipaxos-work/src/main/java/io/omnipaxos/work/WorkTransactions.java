@@ -56,6 +56,15 @@ public interface WorkTransactions {
 	}
 
 	/**
+	 * Is called by another thread if a job in {@link #once} has ignored its interrupt. It
+	 * should end that transaction, so that its locks are released.
+	 * @return whether the connection no longer counts against its pool
+	 */
+	default boolean abort(String key) {
+		return false;
+	}
+
+	/**
 	 * Is called by a thread that asks for the result of a workflow. It should return idle
 	 * connections to their pool, because the steps that it waits for may need them.
 	 */

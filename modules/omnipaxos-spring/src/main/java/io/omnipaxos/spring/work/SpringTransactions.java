@@ -55,6 +55,8 @@ final class SpringTransactions implements WorkTransactions {
 
 	private final StepTurns turns;
 
+	private final StepConnections connections = new StepConnections();
+
 	/** Finds the transaction manager of an application. */
 	SpringTransactions(ListableBeanFactory beans, WorkRunner runner) {
 		PlatformTransactionManager manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
@@ -164,7 +166,13 @@ final class SpringTransactions implements WorkTransactions {
 			throw new IllegalStateException(
 					"steps.inTransaction() needs a transaction manager of JDBC or JPA. If there are several, make one @Primary");
 		}
-		return this.tables.once(id, key, isolation, step);
+		DataSource pool = this.tables.dataSource();
+		return this.tables.once(id, key, isolation, () -> this.connections.during(key, pool, step));
+	}
+
+	@Override
+	public boolean abort(String key) {
+		return this.connections.abort(key);
 	}
 
 	@Override

@@ -1,0 +1,167 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import io.omnipaxos.node.state.Replicated;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends the cancelled jobs of a worker: a queued one without a place, and a running one by
+ * an interrupt after its grace period, or without its thread if it still runs a second
+ * later. For one thread at a time.
+ */
+final class CancelledJobs {
+
+	/** A job that ends within this time is done. */
+	private static final Duration GRACE = Duration.ofSeconds(5);
+
+	private static final Logger logger = LoggerFactory.getLogger(CancelledJobs.class);
+
+	private static final int MAX_THREADS = 200;
+
+	private final Replicated<WorkTable> table;
+
+	private final Setup setup;
+
+	private final long worker;
+
+	private final RunThreads runs;
+
+	private final Consumer<Ticket> runner;
+
+	/** The jobs that a thread of this class is ending. */
+	private final Set<Ticket> ending = ConcurrentHashMap.newKeySet();
+
+	/** When the grace period of each job ends, in milliseconds. */
+	private Map<Ticket, Long> deadlines = Map.of();
+
+	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+	CancelledJobs(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs, Consumer<Ticket> runner) {
+		this.table = table;
+		this.setup = setup;
+		this.worker = worker;
+		this.runs = runs;
+		this.runner = runner;
+	}
+
+	/** Is called every second, and does not wait. */
+	void tick() {
+		if (this.last.isDone()) {
+			this.last = this.table.readLocal(this::find).thenAccept(this::endAll);
+		}
+	}
+
+	private List<Cancelled> find(WorkTable works) {
+		Worker own = works.workers().get(this.worker);
+		List<Cancelled> found = new ArrayList<>();
+		for (String id : (own != null) ? own.works() : Set.<String>of()) {
+			Work work = works.work(id);
+			if (work.cancelling && this.setup.method(work.method).job() != null) {
+				Work parent = Children.parent(works, work);
+				found.add(new Cancelled(Ticket.of(id, work), parent != null && parent.cancelling));
+			}
+		}
+		return found;
+	}
+
+	private void endAll(List<Cancelled> jobs) {
+		long now = this.setup.clock.millis();
+		Map<Ticket, Long> next = new HashMap<>();
+		for (Cancelled job : jobs) {
+			long deadline = this.deadlines.getOrDefault(job.ticket(), now + GRACE.toMillis());
+			next.put(job.ticket(), deadline);
+			Journal run = this.setup.runs.get(job.ticket().id());
+			if (run != null) {
+				endRunning(job, run, now - deadline);
+			}
+			else {
+				endQueued(job.ticket(), now >= deadline);
+			}
+		}
+		this.deadlines = next;
+	}
+
+	private void endRunning(Cancelled job, Journal run, long lateMillis) {
+		run.cancel();
+		if (lateMillis < 0 || run.attempts.stream().anyMatch(Attempt::interrupt)) {
+			return;
+		}
+		// The compensations of a parent should not overtake its child.
+		boolean patient = job.withParent() && lateMillis < Attempt.OVERDUE.toMillis();
+		if (!patient && isStalled(run) && begin(job.ticket())) {
+			this.setup.threads.startUrgent(() -> end(job.ticket(), () -> giveUp(job.ticket(), run)));
+		}
+	}
+
+	/**
+	 * Returns whether a run is in its job, or still waits to begin it. Any other run is
+	 * storing an outcome, or asks the database for one.
+	 */
+	private static boolean isStalled(Journal run) {
+		return !run.attempts.isEmpty() || (!run.hasCalled && !run.crashes.mayHaveCommitted());
+	}
+
+	/** The next turn ends the job, and whatever this thread reports is then ignored. */
+	private void giveUp(Ticket ticket, Journal run) {
+		run.attempts.forEach(Attempt::giveUp);
+		run.host.tell(new RunCommand.Pause(ticket.id(), run.turn, true, true));
+		this.setup.runs.remove(ticket.id(), run);
+		if (run.turn == ticket.turn()) {
+			this.runs.finish(ticket);
+		}
+	}
+
+	/**
+	 * Such a run needs no place, because it does not call the job.
+	 * @param late whether a run that can't be withdrawn must be waiting for another one.
+	 * Before, it may have begun without knowing of the cancellation
+	 */
+	private void endQueued(Ticket ticket, boolean late) {
+		if (!begin(ticket)) {
+			return;
+		}
+		if (this.runs.withdraw(ticket)) {
+			this.runs.end(ticket, null);
+		}
+		else if (!late) {
+			this.ending.remove(ticket);
+			return;
+		}
+		this.setup.threads.startUrgent(() -> end(ticket, () -> this.runner.accept(ticket)));
+	}
+
+	private boolean begin(Ticket ticket) {
+		return this.ending.size() < MAX_THREADS && this.ending.add(ticket);
+	}
+
+	private void end(Ticket ticket, Runnable task) {
+		try {
+			task.run();
+		}
+		catch (Unwind | RuntimeException ex) {
+			logger.debug("A cancelled job can't be ended at the moment", ex);
+		}
+		finally {
+			this.ending.remove(ticket);
+		}
+	}
+
+	/**
+	 * A cancelled job of this worker.
+	 *
+	 * @param withParent whether its parent is being undone
+	 */
+	private record Cancelled(Ticket ticket, boolean withParent) {
+	}
+
+}

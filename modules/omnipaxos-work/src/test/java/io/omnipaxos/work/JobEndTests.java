@@ -1,0 +1,127 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+
+import io.omnipaxos.work.WorkStatus.State;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.work.WorkCluster.answer;
+import static io.omnipaxos.work.WorkCluster.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A job that hangs ends when it is cancelled. */
+@Tag("full")
+class JobEndTests {
+
+	private final Hooks hooks = new Hooks();
+
+	private final WorkCluster cluster = new WorkCluster((node) -> (node == 0) ? List.of(this.hooks) : List.of());
+
+	private final DurableWork work = this.cluster.work(0);
+
+	@AfterEach
+	void stop() {
+		this.hooks.answers.release(1000);
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "interruptible", "deaf", "returns" })
+	void cancelledJobsFreeTheirPlaces(String kind) {
+		List<String> ids = fillPlaces(kind);
+		String healthy = answer(this.work.enqueue(Hooks::call, "healthy"));
+		ids.forEach((id) -> answer(this.cluster.work(1).cancel(id)));
+
+		passUntilCancelled(ids);
+
+		this.cluster.await(healthy, State.DONE);
+		assertThat(this.hooks.calls).hasSize(ids.size() + 1);
+	}
+
+	@Test
+	void aQueuedJobEndsWithoutAPlaceAndARunningOneMayStillSucceed() {
+		List<String> ids = fillPlaces("interruptible");
+		String queued = answer(this.work.enqueue(Hooks::call, "queued"));
+		answer(this.work.cancel(queued));
+		this.cluster.await(queued, State.CANCELLED);
+
+		answer(this.work.cancel(ids.get(0)));
+		this.hooks.answers.release(ids.size());
+
+		ids.forEach((id) -> this.cluster.await(id, State.DONE));
+		assertThat(this.hooks.calls).doesNotContain("queued");
+	}
+
+	@Test
+	void aParentIsOnlyUndoneLongAfterItsJobHasIgnoredTheInterrupt() {
+		answer(this.work.start("parent", Hooks::saga, "deaf"));
+		patiently().until(() -> this.hooks.calls.contains("deaf"));
+		answer(this.work.cancel("parent"));
+		patiently().during(Duration.ofSeconds(4)).until(() -> {
+			this.cluster.pass(Duration.ofSeconds(1));
+			return !this.hooks.calls.contains("undone");
+		});
+
+		this.cluster.pass(Attempt.OVERDUE);
+
+		passUntilCancelled(List.of("parent"));
+		assertThat(this.hooks.calls).containsExactly("deaf", "undone");
+	}
+
+	private List<String> fillPlaces(String kind) {
+		List<String> ids = IntStream.range(0, Dispatcher.DEFAULT_CONCURRENCY)
+			.mapToObj((number) -> answer(this.work.enqueue(Hooks::call, kind)))
+			.toList();
+		patiently().until(() -> this.hooks.calls.size() == ids.size());
+		return ids;
+	}
+
+	private void passUntilCancelled(List<String> ids) {
+		patiently().until(() -> {
+			this.cluster.pass(Duration.ofSeconds(1));
+			return ids.stream().allMatch((id) -> this.cluster.status(id).state() == State.CANCELLED);
+		});
+	}
+
+	static class Hooks {
+
+		final Queue<String> calls = new ConcurrentLinkedQueue<>();
+
+		final Semaphore answers = new Semaphore(0);
+
+		@Durable
+		void call(String kind) throws InterruptedException {
+			this.calls.add(kind);
+			if (kind.equals("deaf")) {
+				this.answers.acquireUninterruptibly();
+			}
+			else if (!kind.equals("healthy")) {
+				try {
+					this.answers.acquire();
+				}
+				catch (InterruptedException ex) {
+					if (!kind.equals("returns")) {
+						throw ex;
+					}
+				}
+			}
+		}
+
+		@Durable
+		void saga(String kind, Steps steps) {
+			steps.onCancel("undo", (key) -> this.calls.add("undone"));
+			steps.call("call", "hooks.call", kind, Void.class);
+		}
+
+	}
+
+}
