@@ -58,9 +58,10 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 		if (!method.trySetAccessible()) {
 			throw new IllegalArgumentException("%s must be public".formatted(method));
 		}
-		JobStep job = isJob ? new JobStep(annotation(type, method).map(Durable::attempts).orElse(0), jobOptions) : null;
-		BeanMethod found = new BeanMethod(name(type, method), type, bean, method, Release.of(type), job);
+		String name = name(type, method);
 		try {
+			JobStep job = isJob ? JobStep.of(annotation(type, method).orElse(null), jobOptions) : null;
+			BeanMethod found = new BeanMethod(name, type, bean, method, Release.of(type), job);
 			values.check(found.argumentType());
 			values.check(found.resultType());
 			if (found.limit().atOnce() < 0 || found.limit().perSecond() < 0 || found.keyLimit().most() < 0) {
@@ -68,21 +69,20 @@ record BeanMethod(String name, Class<?> type, Object bean, Method method, long c
 			}
 			annotation(type, method).ifPresent(found::checkKind);
 			found.checkKey();
+			return found;
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("%s: %s".formatted(method, ex.getMessage()), ex);
 		}
-		return found;
 	}
 
 	/** Refuses what only applies to jobs, or only to workflows. */
 	private void checkKind(Durable durable) {
-		if (durable.attempts() < 0) {
-			throw new IllegalArgumentException("The attempts of @Durable can't be negative");
-		}
-		if (this.job == null && durable.attempts() > 0) {
+		if (this.job == null && (durable.attempts() != 0 || !durable.timeout().isEmpty() || durable.failOn().length > 0
+				|| durable.pauses().length > 0)) {
 			throw new IllegalArgumentException(
-					"The attempts of @Durable only apply to a job. In a method with Steps, use steps.attempts");
+					"The attempts, timeout, failOn and pauses of @Durable only apply to a job."
+							+ " In a method with Steps, use steps.attempts, steps.timeout, steps.failOn or steps.pauses");
 		}
 		if (this.job != null && durable.undoOn().length > 0) {
 			throw new IllegalArgumentException(

@@ -45,9 +45,8 @@ public @interface Durable {
 
 	/**
 	 * How many workflows of this method run at the same time in the whole cluster, or
-	 * zero for any number. Those that wait, or are being undone, don't count. Jobs with a
-	 * value of at most eight share about eight places on each node. The value reserves
-	 * that many places for the method, but at least one and at most four.
+	 * zero for any number. Those that wait, or are being undone, don't count. A job with
+	 * this limit runs in addition to those that share {@code omnipaxos.work.concurrency}.
 	 */
 	int atOnce() default 0;
 
@@ -85,10 +84,33 @@ public @interface Durable {
 	Class<? extends Throwable>[] undoOn() default {};
 
 	/**
-	 * How often a job runs before it has failed, and waits for an operator. With zero, it
-	 * runs until it succeeds. A method with {@link Steps} uses {@link Steps#attempts}
-	 * instead.
+	 * How often a job runs before it has failed, and waits for an operator. Crashes and
+	 * shutdowns don't count. By default, {@code omnipaxos.work.jobs.attempts} applies,
+	 * and without that, the job runs until it succeeds. A method with {@link Steps} uses
+	 * {@link Steps#attempts} instead.
 	 */
 	int attempts() default 0;
+
+	/**
+	 * The {@linkplain Steps#timeout timeout} of each attempt of a job, such as
+	 * {@code "30s"} or {@code "PT5M"}. The units are {@code ms}, {@code s}, {@code m},
+	 * {@code h} and {@code d}. If {@code @Transactional} has a timeout too, the shorter
+	 * one applies. By default, {@code omnipaxos.work.jobs.timeout} applies, and without
+	 * that, an attempt may take any time.
+	 */
+	String timeout() default "";
+
+	/**
+	 * Exceptions after which a job {@linkplain Steps#failOn fails without a further
+	 * attempt}. Their subclasses count too, as do exceptions that are caused by one.
+	 */
+	Class<? extends Throwable>[] failOn() default {};
+
+	/**
+	 * The first and the longest {@linkplain Steps#pauses pause} between the attempts of a
+	 * job, such as <code>{ "10s", "1h" }</code>, or a single one that does not grow. By
+	 * default, they grow from a second to a minute.
+	 */
+	String[] pauses() default {};
 
 }

@@ -97,7 +97,7 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 		return Failure.causes(thrown).anyMatch((cause) -> this.fatal.stream().anyMatch((one) -> one.isInstance(cause)));
 	}
 
-	private static boolean isUsable(Duration time) {
+	static boolean isUsable(Duration time) {
 		return time.compareTo(LONGEST) <= 0 && time.compareTo(Duration.ofMillis(1)) >= 0;
 	}
 
