@@ -157,6 +157,8 @@ final class Upkeep {
 				works.workers()
 					.entrySet()
 					.stream()
+					// The table would return it to this worker instead.
+					.filter((other) -> other.getKey() != work.failedAt)
 					.filter((other) -> other.getValue().methods().contains(work.method) && loads
 						.getOrDefault(other.getKey(), Integer.MAX_VALUE) < loads.getOrDefault(this.worker, 0) - 1)
 					.findFirst()

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -130,6 +131,26 @@ class QueueTests {
 		patiently().untilAsserted(
 				() -> assertThat(row("export")).returns(2, MethodRow::running).returns(3, MethodRow::queued));
 		assertThat(row("print")).returns(4, MethodRow::running);
+	}
+
+	@Test
+	@Tag("full")
+	void queuedJobsAreNotGivenBackForTheIdleNodeOnWhichTheyHaveFailed() {
+		answer(this.cluster.stop(1));
+		answer(this.cluster.stop(2));
+		IntStream.range(0, 20).forEach((job) -> answer(this.work.enqueue("import", job)));
+		patiently().until(() -> answer(this.work.count()).get(State.FAILED) == 20);
+		this.cluster.startAgain(1);
+		patiently().until(() -> this.cluster.workers() == 2);
+		answer(this.work.retry(WorkFilter.ALL));
+		patiently().until(() -> row("import").queued() == 12);
+
+		Callable<List<Long>> turns = () -> this.cluster
+			.look((table) -> table.works().values().stream().map((one) -> one.turn).sorted().toList());
+		List<Long> before = patiently().until(turns, (all) -> all.size() == 20);
+		patiently().during(Duration.ofSeconds(2))
+			.failFast(() -> !turns.call().equals(before))
+			.until(turns, before::equals);
 	}
 
 	@Test
@@ -317,6 +338,15 @@ class QueueTests {
 		@Durable(name = "export")
 		void export(Integer number) throws InterruptedException {
 			QueueTests.this.service.acquire();
+		}
+
+		@Durable(name = "import", attempts = 1)
+		void importOnceRetried(Integer number) throws InterruptedException {
+			if (!QueueTests.this.calls.contains("import " + number)) {
+				QueueTests.this.calls.add("import " + number);
+				throw new IllegalStateException("The service is down");
+			}
+			export(number);
 		}
 
 		@Durable(name = "call", atOnce = 100)
