@@ -62,6 +62,9 @@ final class Setup {
 
 	volatile @Nullable WorkTransactions transactions;
 
+	/** Absent without a connection pool that tells its demand. */
+	volatile @Nullable PoolShare pool;
+
 	/** Whether this node has been a worker since its start. */
 	volatile boolean joined;
 

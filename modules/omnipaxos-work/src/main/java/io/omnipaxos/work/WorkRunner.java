@@ -23,6 +23,7 @@ import io.omnipaxos.node.lock.internal.LockLoop;
 import io.omnipaxos.node.lock.internal.LockLoop.Tenure;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.internal.ConnectionPool;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -243,6 +244,10 @@ public final class WorkRunner {
 	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */
 	public void transactions(WorkTransactions transactions) {
 		this.setup.transactions = transactions;
+		Executor later = CompletableFuture.delayedExecutor(PoolShare.INTERVAL.toMillis(), TimeUnit.MILLISECONDS,
+				this.setup.threads.callbacks());
+		this.setup.pool = (transactions instanceof ConnectionPool.Source source)
+				? source.pool().map((pool) -> new PoolShare(pool, later)).orElse(null) : null;
 	}
 
 	/**

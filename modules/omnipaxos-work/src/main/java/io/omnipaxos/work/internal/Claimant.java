@@ -28,6 +28,8 @@ public final class Claimant {
 
 	private @Nullable Long calledAt;
 
+	private @Nullable Thread thread;
+
 	private boolean ended;
 
 	/**
@@ -97,9 +99,15 @@ public final class Claimant {
 		return this.ended;
 	}
 
-	/** The code of the step begins. */
+	/** The code of the step begins on this thread. */
 	public synchronized void call() {
 		this.calledAt = nanoTime();
+		this.thread = Thread.currentThread();
+	}
+
+	/** Returns the thread of its code, once that has begun. */
+	public synchronized @Nullable Thread thread() {
+		return this.thread;
 	}
 
 	/** The attempt is over, whether or not its code has begun. */

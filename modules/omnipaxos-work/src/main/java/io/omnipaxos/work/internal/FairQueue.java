@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -57,8 +57,12 @@ public final class FairQueue<T> {
 	/**
 	 * Like {@link #poll(Predicate)}, but prefers the method with the lowest load.
 	 */
-	public @Nullable T poll(Predicate<String> allowed, ToIntFunction<String> load) {
-		String method = this.queues.keySet().stream().filter(allowed).min(Comparator.comparingInt(load)).orElse(null);
+	public @Nullable T poll(Predicate<String> allowed, ToDoubleFunction<String> load) {
+		String method = this.queues.keySet()
+			.stream()
+			.filter(allowed)
+			.min(Comparator.comparingDouble(load))
+			.orElse(null);
 		if (method == null) {
 			return null;
 		}
@@ -87,6 +91,11 @@ public final class FairQueue<T> {
 	/** Returns how many places a method has. */
 	public int taken(String method) {
 		return this.taken.getOrDefault(method, 0);
+	}
+
+	/** Returns whether no element waits. */
+	public boolean isEmpty() {
+		return this.queues.isEmpty();
 	}
 
 	/** Returns how many elements of a method wait. */
