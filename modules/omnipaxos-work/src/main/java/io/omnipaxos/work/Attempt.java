@@ -66,7 +66,7 @@ final class Attempt {
 	/** Absent if the step is not transactional. */
 	private final @Nullable StepTransaction transaction;
 
-	/** Lets the next transactional step begin. */
+	/** Lets the next step that needs a connection begin. */
 	private final Runnable release;
 
 	private final Claimant claimant = Claimant.current();
@@ -117,8 +117,12 @@ final class Attempt {
 			.toString();
 	}
 
-	/** Returns the stored result of a step, or runs it if its time has come. */
-	static @Nullable Object step(Journal journal, String name, Type type, Options options, StepCall<?> step) {
+	/**
+	 * Returns the stored result of a step, or runs it if its time has come.
+	 * @param code the class of the application's lambda
+	 */
+	static @Nullable Object step(Journal journal, String name, Type type, Options options, StepCall<?> step,
+			Class<?> code) {
 		Names.check(name);
 		journal.values().check(type);
 		Branch current = journal.current(name);
@@ -143,7 +147,7 @@ final class Attempt {
 			if (known != null && known.isWaiting()) {
 				known = journal.waiting.await(current, name, known);
 			}
-			Attempt attempt = begin(journal, current, name, options, Step.running(after, known), known);
+			Attempt attempt = begin(journal, current, name, options, Step.running(after, known), known, code);
 			Object result = attempt.run(type, step);
 			known = attempt.pause;
 			if (known == null) {
@@ -153,7 +157,7 @@ final class Attempt {
 	}
 
 	private static Attempt begin(Journal journal, Branch current, String name, Options options, Step running,
-			@Nullable Step known) {
+			@Nullable Step known, Class<?> code) {
 		journal.begin(current, name, running.after(), known);
 		Setup setup = journal.host.setup();
 		current.check(setup.tracing.refusal(name));
@@ -163,8 +167,7 @@ final class Attempt {
 		journal.crashes.check(current);
 		journal.pace(current);
 		Claimant claimant = claim(journal, current);
-		Runnable release = options.transactional() ? Objects.requireNonNull(setup.transactions).takeTurn() : () -> {
-		};
+		Runnable release = awaitConnection(journal, current, claimant, code, options.transactional());
 		try {
 			journal.countStart(current, name);
 			journal.crashes.begin(current);
@@ -191,6 +194,23 @@ final class Attempt {
 			Objects.requireNonNull(setup.rate).await(journal, current, claimant);
 		}
 		return claimant;
+	}
+
+	/** Waits for the share of the pool, and returns what frees the step's part of it. */
+	private static Runnable awaitConnection(Journal journal, Branch current, Claimant claimant, Class<?> code,
+			boolean transactional) {
+		Setup setup = journal.host.setup();
+		PoolShare pool = setup.pool;
+		Runnable share = (pool != null) ? pool.await(journal, current, claimant, code, transactional) : () -> {
+		};
+		if (!transactional) {
+			return share;
+		}
+		Runnable turn = Objects.requireNonNull(setup.transactions).takeTurn();
+		return () -> {
+			turn.run();
+			share.run();
+		};
 	}
 
 	/** Runs the step, and stores what has become of it. */

@@ -28,21 +28,30 @@ record RunSteps(Journal journal, Options options) implements Steps {
 
 	@Override
 	public <R extends @Nullable Object> R run(String name, Class<R> type, StepCall<? extends R> step) {
-		return Values.cast(step(name, type, step));
+		return Values.cast(step(name, type, step, step.getClass()));
 	}
 
 	@Override
 	public <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
-		return Values.cast(step(name, type.getType(), step));
+		return Values.cast(step(name, type.getType(), step, step.getClass()));
 	}
 
-	private @Nullable Object step(String name, Type type, StepCall<?> step) {
+	@Override
+	public void run(String name, StepAction step) {
+		StepCall<@Nullable Void> call = (key) -> {
+			step.run(key);
+			return null;
+		};
+		step(name, Void.class, call, step.getClass());
+	}
+
+	private @Nullable Object step(String name, Type type, StepCall<?> step, Class<?> code) {
 		Branch current = enter(Call.of(Verb.RUN, name, type));
 		Step known = this.journal.work.steps().get(name);
 		if (known == null || !known.hasEnded()) {
 			this.journal.dropped.beforeStoring(current, type);
 		}
-		return Attempt.step(this.journal, name, type, this.options, step);
+		return Attempt.step(this.journal, name, type, this.options, step, code);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.omnipaxos.spring.work;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,10 +16,12 @@ import io.omnipaxos.spring.internal.EvictingCall;
 import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.spring.internal.PersistenceContexts;
 import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
+import io.omnipaxos.spring.internal.jdbc.HikariStepPool;
 import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 import io.omnipaxos.spring.internal.jdbc.PoolSize;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkTransactions;
+import io.omnipaxos.work.internal.ConnectionPool;
 import io.omnipaxos.work.internal.DeferredStarts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +41,7 @@ import org.springframework.util.ClassUtils;
  * store their starts in {@link WorkTables}. Others can only pass them on after the
  * commit.
  */
-final class SpringTransactions implements WorkTransactions {
+final class SpringTransactions implements WorkTransactions, ConnectionPool.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(SpringTransactions.class);
 
@@ -105,6 +108,12 @@ final class SpringTransactions implements WorkTransactions {
 			// A data source may need a tenant.
 			logger.debug("The relay looks for the tables of workflows again, and reports a failure", ex);
 		}
+	}
+
+	@Override
+	public Optional<ConnectionPool> pool() {
+		return (this.tables != null) ? HikariStepPool.of(this.tables.dataSource(), this.turns.shared())
+				: Optional.empty();
 	}
 
 	@Override

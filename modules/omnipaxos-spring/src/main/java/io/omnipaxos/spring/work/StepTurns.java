@@ -59,6 +59,11 @@ final class StepTurns implements TransactionExecutionListener {
 		this.patience = patience;
 	}
 
+	/** Returns how many turns one method can have. */
+	int shared() {
+		return this.count - this.spare;
+	}
+
 	/** Replaces the listeners of a manager, as other threads may be reading them. */
 	void observe(ConfigurableTransactionManager manager) {
 		List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
@@ -97,7 +102,7 @@ final class StepTurns implements TransactionExecutionListener {
 	}
 
 	private boolean mayTake(String method) {
-		return this.count - this.queue.total() > this.spare || this.queue.taken(method) == 0;
+		return this.queue.total() < shared() || this.queue.taken(method) == 0;
 	}
 
 	private synchronized boolean isStalled(Claimant claimant) {

@@ -26,7 +26,7 @@ public final class PoolSize {
 
 	/** Returns the size of a pool, or a usual one if it has none or does not tell. */
 	public static int of(DataSource dataSource) {
-		BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(poolOf(unwrap(dataSource)));
+		BeanWrapper pool = PropertyAccessorFactory.forBeanPropertyAccess(poolOf(dataSource));
 		// As HikariCP, Tomcat, DBCP, and c3p0 and UCP call it.
 		return Stream.of("maximumPoolSize", "maxActive", "maxTotal", "maxPoolSize")
 			.filter(pool::isReadableProperty)
@@ -48,7 +48,8 @@ public final class PoolSize {
 		return dataSource;
 	}
 
-	private static DataSource poolOf(DataSource dataSource) {
+	static DataSource poolOf(DataSource wrapped) {
+		DataSource dataSource = unwrap(wrapped);
 		try {
 			DataSource pool = OwnConnections.HAS_HIKARI ? HikariConnections.poolOf(dataSource) : null;
 			return (pool != null) ? pool : dataSource;
