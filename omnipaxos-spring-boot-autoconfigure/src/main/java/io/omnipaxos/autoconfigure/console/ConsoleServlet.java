@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.console;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +14,7 @@ import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.state.Replicated;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -122,11 +124,17 @@ final class ConsoleServlet extends HttpServlet {
 	private Cluster cluster(HttpServletRequest request) {
 		List<String> logs = this.node.logs().stream().map(ReplicatedLog::name).toList();
 		String wanted = request.getParameter("log");
-		String log = (wanted != null && logs.contains(wanted)) ? wanted : logs.stream().findFirst().orElse("");
+		String log = (wanted != null && logs.contains(wanted)) ? wanted : firstShown(logs);
 		return new Cluster(this.node.clusterName(), this.node.config().server().pid().value(),
 				this.node.configuration().configurationId(), this.writable, this.entries != null, logs, log,
 				this.reports.gather(log), this.reports.voterChanges(), CsrfHeader.of(request), this.works,
 				this.reports.instances(log));
+	}
+
+	/** The overview shows a plain log, so that comes before the logs of states. */
+	private String firstShown(List<String> logs) {
+		List<String> states = Replicated.allOn(this.node).stream().map((state) -> state.log().name()).toList();
+		return logs.stream().min(Comparator.comparing(states::contains)).orElse("");
 	}
 
 	private void entries(HttpServletRequest request, HttpServletResponse response) throws IOException {

@@ -18,6 +18,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,7 @@ final class NodeObserver extends Lookout {
 					.filter((status) -> status.reason() != null)
 					.map((status) -> new Problem(log.name(), cut(status.name()), status.condition().name(),
 							cut(String.valueOf(status.reason())),
-							status.condition() != SubscriptionStatus.Condition.PAUSED)));
+							status.condition() == Condition.WAITING || status.condition() == Condition.FAILED)));
 	}
 
 	private LogSummary report(ReplicatedLog<?> log) {

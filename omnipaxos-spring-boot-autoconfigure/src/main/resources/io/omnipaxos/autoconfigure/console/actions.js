@@ -17,7 +17,7 @@ const QUESTIONS = {
 	drain: ({ name }) => ({ title: `Drain ${name}?`,
 		text: 'It hands over the lead, so no write waits for an election when you stop it.' }),
 	snapshot: () => ({ title: 'Take a snapshot on every node?', text: 'It replaces the decided entries. Writes continue.' }),
-	trim: () => ({ title: 'Trim the log?', text: 'Entries below this index are permanently deleted on every node.',
+	trim: () => ({ title: 'Trim the log?', text: 'Entries below this index are permanently deleted on every node. To keep their data, take a snapshot instead.',
 		fields: [number('index', 'First index to keep')] }),
 	add: () => ({ title: 'Add a node?', text: 'It must be running, with the settings of the others. It gets a vote once it has the log. Writes continue.',
 		fields: [number('node', 'Its pid'),

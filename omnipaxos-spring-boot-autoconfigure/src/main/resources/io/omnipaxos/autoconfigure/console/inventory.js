@@ -16,7 +16,10 @@ function reported(cluster) {
 	return pictures(cluster).filter((node) => node.fresh).flatMap((node) => (node.report.problems ?? []).map((problem) => ({ ...problem, node })));
 }
 
-const ofProblem = (problem, place) => ({ kind: problem.severe ? 'bad' : 'warn', text: problem.code.toLowerCase(), why: `${place}: ${problem.reason}` });
+/** A listener that follows only has a problem if a call has not returned. */
+const named = (code) => (code === 'FOLLOWING' ? 'blocked' : code.toLowerCase());
+
+const ofProblem = (problem, place) => ({ kind: problem.severe ? 'bad' : 'warn', text: named(problem.code), why: `${place}: ${problem.reason}` });
 
 export function instanceRows(cluster) {
 	const health = (pid) => {
@@ -106,7 +109,7 @@ export function listenerState(one, cluster, inventory) {
 		return { kind: 'warn', text: 'paused' };
 	}
 	if (one.reason) {
-		return { kind: 'bad', text: one.condition.toLowerCase(), why: one.reason };
+		return { kind: one.condition === 'FOLLOWING' ? 'warn' : 'bad', text: named(one.condition), why: one.reason };
 	}
 	const problem = reported(cluster).find(({ log, listener }) => log === one.log && listener === one.name);
 	if (problem) {

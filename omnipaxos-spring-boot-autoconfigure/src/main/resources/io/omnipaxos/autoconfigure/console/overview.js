@@ -1,10 +1,10 @@
-/* The first page: what needs attention. */
+/* The first page: what needs attention, and what the application's plain logs and workflows do. */
 
 import { count, counted, h } from './dom.js';
 import { instanceRows, jobState, listenerState } from './inventory.js';
 import { methods, methodState } from './methods.js';
 import { alert, breakable, brief, card, note, pill } from './parts.js';
-import { pictures, verdict } from './protocol.js';
+import { glance, pictures, verdict } from './protocol.js';
 import { href } from './route.js';
 import { causes, counts } from './workflows.js';
 
@@ -71,15 +71,19 @@ function areas({ cluster, inventory, found }) {
 		area('states', 'States', [counted(own.filter((log) => log.state).length, 'state'), counted(own.filter((log) => !log.state).length, 'plain log')]));
 }
 
+const hasWorkflows = ({ count: open, ended }) => [...Object.values(open), ended.DONE.total, ended.CANCELLED.total].some((number) => number > 0);
+
 export function overview(data) {
-	const { cluster, works } = data;
+	const { cluster, inventory, works } = data;
+	const plain = inventory.logs.filter((log) => !log.state).map((log) => log.name);
 	const all = problems(data);
 	const others = all.filter((one) => one.subject);
 	return h('main', {}, h('header', {}, summary(all, others)),
-		works?.count && counts(works, data.methods),
+		works?.count && (plain.length === 0 || hasWorkflows(works)) && counts(works, data.methods),
 		others.length > 0 && card('Needs attention', h('ul', { class: 'history problems' }, others.map((one) => h('li', {},
 			h('div', { class: 'row' }, pill(one), h('a', { href: href(one.page, one.query) }, breakable(one.subject))), one.why && note(breakable(brief(one.why))))))),
 		works?.causes?.length > 0 && card('Why workflows fail', causes(works.causes, CAUSES, cluster)),
+		plain.includes(cluster.log) && glance(cluster, plain),
 		methods(data.methods, cluster),
 		works?.ended && lastHour(works.ended),
 		areas(data));

@@ -1,6 +1,6 @@
 import { chart } from './chart.js';
 import { count, counted, h, span } from './dom.js';
-import { label } from './parts.js';
+import { label, note } from './parts.js';
 import { ring } from './ring.js';
 import { href } from './route.js';
 
@@ -8,14 +8,17 @@ const COLORS = 7;
 
 const short = (name) => (name.length > 4 ? `…${name.slice(-3)}` : name);
 
-const isFresh = (entry) => entry.ageMillis !== null && entry.ageMillis < 4000;
+const isYounger = (entry, millis) => entry.ageMillis !== null && entry.ageMillis < millis;
+
+/** A busy node may report late, so it gets more time while others receive its heartbeats. */
+const isFresh = (entry, i, all) => isYounger(entry, all.some((other) => isYounger(other, 2000) && other.report?.log?.hears.includes(entry.pid)) ? 4000 : 2000);
 
 /** What the page says of each node, out of its own report and what the others know of it. */
 export function pictures(cluster) {
 	const told = cluster.nodes.filter(isFresh).map((entry) => entry.report?.log).filter(Boolean);
 	return cluster.nodes.map((entry, i) => {
 		const log = entry.report?.log;
-		const fresh = isFresh(entry);
+		const fresh = isFresh(entry, i, cluster.nodes);
 		return { ...entry, log, fresh, color: `--node-${i % COLORS}`, tint: `n${i % COLORS}`,
 			heard: fresh || told.some((other) => other.hears.includes(entry.pid)),
 			leads: fresh ? log?.role === 'leader' && log.quorum
@@ -82,7 +85,7 @@ export function verdict(nodes) {
 			: 'There is no leader. Writes wait until one is elected.' };
 	}
 	if (troubled.length === 0) {
-		return { kind: 'good', text: `${label(leader.name)} leads, and all ${nodes.length} nodes are up to date.` };
+		return { kind: 'good', text: `${label(leader.name)} leads, and ${nodes.length === 1 ? 'is the only node' : `all ${nodes.length} nodes are up to date`}.` };
 	}
 	return { kind: 'warn', text: `${label(leader.name)} leads, and writes continue. ` + troubled.map((node) =>
 		`${label(node.name)}: ${state(node, nodes).text.toLowerCase()}.`).join(' ') };
@@ -219,9 +222,9 @@ function operations(cluster, nodes) {
 			h('button', { 'data-do': 'add' }, 'Add a node …'), h('button', { 'data-do': 'remove' }, 'Remove a node …'))));
 }
 
-function tabs(cluster, logName) {
-	return cluster.logs.length > 1 && h('nav', { class: 'row tabs', 'aria-label': 'Logs' },
-		cluster.logs.map((name) => h('a', { href: href('protocol', { log: name }), 'aria-current': name === logName ? 'page' : null }, name)));
+function tabs(page, logs, logName) {
+	return logs.length > 1 && h('nav', { class: 'row tabs', 'aria-label': 'Logs' },
+		logs.map((name) => h('a', { href: href(page, { log: name }), 'aria-current': name === logName ? 'page' : null }, name)));
 }
 
 function instances(cluster) {
@@ -242,7 +245,7 @@ function databaseView(cluster, nodes) {
 	return h('main', {},
 		h('header', {}, h('h1', {}, 'Protocol'),
 			h('small', {}, `log ${cluster.log} · in the database · ${counted(cluster.instances.length, 'instance')}`),
-			tabs(cluster, cluster.log),
+			tabs('protocol', cluster.logs, cluster.log),
 			h('p', { class: `verdict ${log.reason ? 'bad' : 'good'}`, role: 'status' },
 				log.reason ? `${log.reason}.` : 'This instance reaches the database, and is up to date.')),
 		h('section', {}, instances(cluster)),
@@ -250,6 +253,17 @@ function databaseView(cluster, nodes) {
 		h('section', {}, subscriptions(nodes)),
 		cluster.writable && h('section', {}, h('div', { class: 'card' }, h('h2', {}, 'The whole log'),
 			h('div', { class: 'row' }, h('button', { 'data-do': 'snapshot' }, 'Take a snapshot')))));
+}
+
+/** One of the plain logs for the overview: its length, its nodes and its growth. */
+export function glance(cluster, logs) {
+	const nodes = pictures(cluster);
+	return h('section', { class: 'glance', 'aria-label': 'Log' },
+		h('div', {}, h('h2', {}, h('a', { class: 'quiet', href: href('protocol', { log: cluster.log }) }, `Log ${cluster.log}`), `: ${counted(newest(nodes), 'entry')}`),
+			!cluster.instances && note(verdict(nodes).text), tabs('', logs, cluster.log)),
+		cluster.instances ? instances(cluster)
+			: h('div', { class: 'nodes' }, nodes.map((node) => card(node, nodes, { ...cluster, writable: false }))),
+		charts(nodes, !cluster.instances));
 }
 
 /** One log on all nodes, but for its entries, which are only read on request. */
@@ -263,7 +277,7 @@ export function protocol({ cluster }) {
 	return h('main', {},
 		h('header', {}, h('h1', {}, 'Protocol'),
 			h('small', {}, `log ${logName} · configuration ${cluster.configurationId} · ${counted(nodes.length, 'node')}`),
-			tabs(cluster, logName),
+			tabs('protocol', cluster.logs, logName),
 			h('p', { class: `verdict ${kind}`, role: 'status' }, text)),
 		h('section', { class: 'nodes', 'aria-label': 'Nodes' }, nodes.map((node) => card(node, nodes, cluster))),
 		charts(nodes),

@@ -3,6 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 
 import io.omnipaxos.playground.network.LinkCondition;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +61,37 @@ class ConsoleIT {
 		browser.openDialog("[data-do=snapshot]");
 		browser.click("dialog button[value=yes]");
 		browser.awaitText("#news", "are in a snapshot");
+		browser.openDialog("[data-do=trim]");
+		browser.type("dialog [name=index]", "1");
+		browser.click("dialog button[value=yes]");
+		browser.awaitText("#news", "Use the operation 'snapshot' instead");
+	}
+
+	@Test
+	void theOverviewShowsAWriteAndAKilledLeader(SampleCluster cluster) throws IOException {
+		SampleNode leader = cluster.leader();
+		int killed = cluster.pidOf(leader);
+		SampleNode seen = cluster.others(leader).get(0);
+		browser.open(seen.port(), "", 500);
+		browser.awaitText(".glance", "Log keyValue", "Node %d leads, and all 3 nodes are up to date".formatted(killed));
+		awaitState(killed, "Leader");
+		long length = Long.parseLong(browser.text(".glance h2").replaceAll("\\D", ""));
+
+		seen.client().put("seen", 1).ok();
+		browser.awaitText(".glance h2", String.format(Locale.ENGLISH, ": %,d entr", length + 1));
+		browser.awaitText(".glance", "Decided entries per second");
+
+		leader.kill();
+		try {
+			awaitState(killed, "Unreachable");
+			browser.awaitText(".glance", "leads, and writes continue. Node %d: unreachable".formatted(killed));
+			assertThat(browser.fits()).isTrue();
+		}
+		finally {
+			leader.start();
+			leader.awaitHealthy();
+		}
+		browser.awaitText(".glance", "all 3 nodes are up to date");
 	}
 
 	@Test
