@@ -10,8 +10,8 @@ const short = (name) => (name.length > 4 ? `…${name.slice(-3)}` : name);
 
 const isYounger = (entry, millis) => entry.ageMillis !== null && entry.ageMillis < millis;
 
-/** A busy node may report late, so it gets more time while others receive its heartbeats. */
-const isFresh = (entry, i, all) => isYounger(entry, all.some((other) => isYounger(other, 2000) && other.report?.log?.hears.includes(entry.pid)) ? 4000 : 2000);
+/** A busy node may report late, so it gets more time while the page's own node receives its heartbeats. */
+const isFresh = (entry, i, all) => isYounger(entry, all.some((other) => other.ageMillis === 0 && other.report?.log?.hears.includes(entry.pid)) ? 4000 : 2000);
 
 /** What the page says of each node, out of its own report and what the others know of it. */
 export function pictures(cluster) {
@@ -149,6 +149,9 @@ function rate(samples, name) {
 		: Math.max(0, (value - values[i - 1]) * 1000 / samples.periodMillis)));
 }
 
+/** A single write is a rate of one, and half of that is on the scale. */
+const fraction = (number) => (number < 10 ? `${Math.round(number * 10) / 10}` : count(number));
+
 function charts(nodes, ownStorage = true) {
 	const told = nodes.filter((node) => node.fresh && node.log);
 	if (told.length === 0) {
@@ -157,7 +160,7 @@ function charts(nodes, ownStorage = true) {
 	const period = told[0].log.samples.periodMillis;
 	const line = (node, values) => ({ name: label(node.name), color: node.color, values });
 	return h('section', { class: ownStorage ? 'three' : 'two', 'aria-label': 'The last minutes' },
-		chart('Decided entries per second', told.map((node) => line(node, rate(node.log.samples, 'decided'))), period, count),
+		chart('Decided entries per second', told.map((node) => line(node, rate(node.log.samples, 'decided'))), period, fraction),
 		chart('Average time of an append', told.map((node) => line(node, node.log.samples.appendMillis)), period, span),
 		ownStorage && chart('Average time of a synced write', told.map((node) => line(node, node.log.samples.writeMillis)), period, span));
 }

@@ -111,6 +111,8 @@ class ConsoleIT {
 		browser.awaitText("#news", "The workflow has the answer");
 		browser.awaitText("header .pill", "done");
 		browser.awaitText(".timeline", "reserve", "payment", "receipt 5", "send");
+		browser.clickWhereverItIs(".menu [href='#/']");
+		browser.awaitMatch(".tiles", ".*[1-9]\\d* done.*");
 	}
 
 	@Test
