@@ -89,11 +89,11 @@ final class Dispatcher {
 	}
 
 	private boolean mayBegin(String method) {
-		if (!sharesSlots(method)) {
-			return (this.takenThreads < this.threads || this.queue.taken(method) < RESERVE) && hasSlot(method);
-		}
-		int storing = this.queue.taken(method) - load(method);
-		return storing < this.threads && hasSlot(method);
+		int own = this.queue.taken(method);
+		// A job keeps its thread until its end is stored.
+		boolean hasThread = sharesSlots(method) ? own - this.concurrency < this.threads
+				: this.takenThreads < this.threads || own < RESERVE;
+		return hasThread && hasSlot(method);
 	}
 
 	private boolean hasSlot(String method) {

@@ -36,7 +36,7 @@ final class PoolShare {
 	static final Duration INTERVAL = Duration.ofMillis(50);
 
 	/** Each stack stops its thread, or on JDK 17 all threads. */
-	private static final int STACKS_PER_KIND = 16;
+	private static final int STACKS_PER_KIND = 8;
 
 	/** How far a sample moves a weight. It smooths steps that only query at times. */
 	private static final double GAIN = 0.1;

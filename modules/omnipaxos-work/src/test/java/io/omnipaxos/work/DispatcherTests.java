@@ -135,7 +135,7 @@ class DispatcherTests {
 	void jobsThatWaitForTheirCommitsAreLimitedAndTakeNoThreadsFromWorkflows() {
 		add("mail", 10_000, 0);
 		pass(COMMIT - 1);
-		assertThat(10_000 - this.dispatcher.waiting("mail")).isBetween(200, 208);
+		assertThat(10_000 - this.dispatcher.waiting("mail")).isEqualTo(208);
 
 		add("order", 1000, HOUR);
 
@@ -169,12 +169,12 @@ class DispatcherTests {
 	}
 
 	@Test
-	void jobsNeedNoSlotOnceTheWorkerStops() {
-		add("export", 20, HOUR);
+	void jobsOnlyNeedAThreadOnceTheWorkerStops() {
+		add("export", 1000, HOUR);
 
 		this.dispatcher.drain();
 
-		assertThat(this.dispatcher.dispatch()).hasSize(12);
+		assertThat(this.dispatcher.dispatch()).hasSize(200);
 	}
 
 	private void add(String method, int count, int duration) {

@@ -54,6 +54,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Works over HTTP, as an operator and the console see them. */
 class DurableWorkEndpointTests {
@@ -290,6 +291,13 @@ class DurableWorkEndpointTests {
 				.untilAsserted(() -> assertThat(web.getBean(WorkHealthIndicator.class).health().toString())
 					.contains("UP", "no-worker", "orders.fulfil"));
 		}
+	}
+
+	@Test
+	@Tag("full")
+	void aConcurrencyOfZeroIsRefusedWithTheSettingThatRunsNothing() {
+		assertThatException().isThrownBy(() -> run("omnipaxos.work.concurrency=0", Application.class).close())
+			.withStackTraceContaining("omnipaxos.work.run=false");
 	}
 
 	@Test
