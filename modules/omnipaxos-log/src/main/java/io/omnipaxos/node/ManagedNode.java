@@ -180,6 +180,14 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	}
 
 	/**
+	 * Returns the other members that run without a vote, because they have lost their
+	 * storage. Adding such a member restores its vote.
+	 */
+	public List<NodeId> membersWithLostStorage() {
+		return this.runtime.hasStarted() ? this.runtime.changes().membersWithLostStorage() : List.of();
+	}
+
+	/**
 	 * Describes the latest loss of writes by voters that this node has noticed during the
 	 * last day, or returns {@code null}.
 	 */

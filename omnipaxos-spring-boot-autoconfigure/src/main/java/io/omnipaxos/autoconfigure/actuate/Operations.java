@@ -90,7 +90,6 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 	}
 
 	private Operation<?> changeMembers(@Nullable String add, @Nullable String remove) {
-		boolean addsSelf = remove == null && Long.toString(this.node.config().server().pid().value()).equals(add);
 		return Operation.ending((who) -> {
 			MemberChange change = MemberChangeText.read(add, remove);
 			logger.info("{} asked to {}", who, change);
@@ -99,7 +98,18 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 					logger.info("{} asked to {}, which was not done: {}", who, change, failure.getMessage());
 				}
 			}));
-		}).advisedIf(reports(this.node.logs(), HealthCode.VOTE_LOST, HealthCode.NO_VOTE).and((health) -> addsSelf));
+		}).advisedIf((health) -> remove == null && needsVote(add, health));
+	}
+
+	/**
+	 * Returns whether the health of a node advises to add it: that of this node, or that
+	 * of a member that has lost its storage.
+	 */
+	private boolean needsVote(@Nullable String pid, NodeHealth health) {
+		Predicate<NodeId> named = (node) -> Long.toString(node.value()).equals(pid);
+		return named.test(this.node.config().server().pid())
+				? reports(this.node.logs(), HealthCode.VOTE_LOST, HealthCode.NO_VOTE).test(health)
+				: this.node.membersWithLostStorage().stream().anyMatch(named);
 	}
 
 	private WebEndpointResponse<ConfigurationEnding> continueAlone(String who) {

@@ -1,9 +1,12 @@
 package io.omnipaxos.autoconfigure.cluster;
 
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("full")
 class LostStorageTests {
 
+	private static final String SECRET = "0123456789".repeat(4);
+
 	@TempDir
 	private static Path directory;
 
@@ -32,7 +37,8 @@ class LostStorageTests {
 
 	@BeforeAll
 	static void createCluster() {
-		cluster = new TestCluster(directory);
+		cluster = new TestCluster(directory, "--management.endpoint.omnipaxos.access=read-only",
+				"--omnipaxos.transport.secret=" + SECRET);
 	}
 
 	@AfterAll
@@ -87,9 +93,39 @@ class LostStorageTests {
 		awaitHealth(3, 200, "\"role\":\"learner\"", "\"code\":\"vote-lost\"");
 		assertThat(cluster.log(3).awaitDecided(this.known + 1)).succeedsWithin(TestCluster.PATIENCE);
 
-		assertThat(cluster.post(1, "/actuator/omnipaxos", "{\"add\": \"3\"}").statusCode()).isEqualTo(200);
+		assertThat(post(3, "{\"add\": \"3\"}")).isEqualTo(200);
 		Awaitility.await().until(() -> !cluster.log(3).status().learner());
 		awaitHealth(3, 200, "\"status\":\"UP\"");
+	}
+
+	@Test
+	void aReadOnlyPeerRestoresTheVoteOfANodeWithoutItsDatabaseAndDoesNothingElse() throws Exception {
+		String add = "{\"add\": \"3\"}";
+		assertThat(post(1, add)).as("while the node is down").isEqualTo(405);
+		Files.delete(directory.resolve("node-3.mv.db"));
+		cluster.start(3);
+		awaitHealth(3, 200, "\"code\":\"vote-lost\"");
+		Awaitility.await().until(() -> !cluster.log(1).status().learners().isEmpty());
+
+		for (String other : List.of("{\"add\": \"2\"}", "{\"add\": \"4\"}", "{\"add\": \"3,4\"}",
+				"{\"add\": \"3=http://127.0.0.1:%s\"}".formatted(cluster.port(2)),
+				"{\"add\": \"3\", \"remove\": \"2\"}")) {
+			assertThat(post(1, other)).as(other).isEqualTo(405);
+		}
+		assertThat(cluster.post(1, "/actuator/omnipaxos", add).statusCode()).as("without the secret").isEqualTo(403);
+		assertThat(post(1, add)).isEqualTo(200);
+
+		Awaitility.await().until(() -> !cluster.log(3).status().learner());
+		assertThat(post(1, add)).as("once the node votes").isEqualTo(405);
+	}
+
+	private int post(int pid, String json) {
+		return cluster
+			.send(pid, "/actuator/omnipaxos",
+					HttpRequest.newBuilder()
+						.headers("Content-Type", "application/json", "OmniPaxos-Secret", SECRET)
+						.POST(BodyPublishers.ofString(json)))
+			.statusCode();
 	}
 
 	private void awaitHealth(int pid, int status, String... parts) {

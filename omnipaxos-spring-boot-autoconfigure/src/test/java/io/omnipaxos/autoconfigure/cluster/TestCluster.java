@@ -54,13 +54,19 @@ final class TestCluster implements AutoCloseable {
 
 	private final Path directory;
 
+	private final String[] arguments;
+
 	private int configurationId;
 
 	private String nodes = "";
 
-	/** Creates a cluster whose databases are the files {@code node-1} and so on. */
-	TestCluster(Path directory) {
+	/**
+	 * Creates a cluster whose databases are the files {@code node-1} and so on.
+	 * @param arguments further arguments of every node
+	 */
+	TestCluster(Path directory, String... arguments) {
 		this.directory = directory;
+		this.arguments = arguments;
 		configure(1, 1, 2, 3);
 	}
 
@@ -97,7 +103,7 @@ final class TestCluster implements AutoCloseable {
 				"omnipaxos.console.enabled=true", //
 				"omnipaxos.console.show-entries=true", //
 				"management.endpoint.health.show-details=always");
-		this.contexts.put(pid, application.properties(peers()).run());
+		this.contexts.put(pid, application.properties(peers()).run(this.arguments));
 	}
 
 	private Map<String, Object> peers() {
@@ -146,7 +152,7 @@ final class TestCluster implements AutoCloseable {
 					.POST(BodyPublishers.ofString(json)));
 	}
 
-	private HttpResponse<String> send(int pid, String path, HttpRequest.Builder request) {
+	HttpResponse<String> send(int pid, String path, HttpRequest.Builder request) {
 		URI uri = URI.create("http://127.0.0.1:%d%s".formatted(port(pid), path));
 		try {
 			return this.http.send(request.uri(uri).build(), BodyHandlers.ofString());

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 import io.omnipaxos.core.LogDivergedException;
+import io.omnipaxos.core.ReplicaStatus.LearnerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
@@ -154,6 +155,24 @@ public final class MemberChanges {
 	/** Returns whether this node has forgotten its votes in a log, and waits for one. */
 	public static boolean abstainsIn(Replica replica) {
 		return ForgottenVotes.abstainsIn(replica);
+	}
+
+	/** Returns the members that follow without a vote, because they have another disk. */
+	public List<NodeId> membersWithLostStorage() {
+		return this.context.replicas()
+			.stream()
+			.map((replica) -> replica.view().status())
+			.flatMap((log) -> log.learners()
+				.stream()
+				.filter((learner) -> log.configuration().nodes().contains(learner.pid())))
+			.filter((member) -> this.context.remembered()
+				.peerStorageId(member.pid())
+				.filter((known) -> !known.equals(member.storageId())
+						&& !known.startsWith(StorageFactory.IN_MEMORY_ID_PREFIX))
+				.isPresent())
+			.map(LearnerStatus::pid)
+			.distinct()
+			.toList();
 	}
 
 	/** Returns the name under which a node was last seen, or else its ID. */
