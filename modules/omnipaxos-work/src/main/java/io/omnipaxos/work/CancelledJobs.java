@@ -9,8 +9,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.WorkerCommand.Declare;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,8 @@ final class CancelledJobs {
 	/** When the grace period of each job ends, in milliseconds. */
 	private Map<Ticket, Long> deadlines = Map.of();
 
+	private volatile boolean declared;
+
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	CancelledJobs(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs, Consumer<Ticket> runner) {
@@ -57,8 +62,33 @@ final class CancelledJobs {
 	/** Is called every second, and does not wait. */
 	void tick() {
 		if (this.last.isDone()) {
-			this.last = this.table.readLocal(this::find).thenAccept(this::endAll);
+			this.last = this.table.readLocal(this::find).thenAccept(this::endAll).thenCompose((ended) -> declare());
 		}
+	}
+
+	/**
+	 * Lets the table end the jobs that no worker gets. Only once, because another release
+	 * may disagree.
+	 */
+	private CompletableFuture<?> declare() {
+		if (this.declared) {
+			return CompletableFuture.completedFuture(null);
+		}
+		Declare own = new Declare(methods(true), methods(false));
+		return this.table.readLocal((works) -> {
+			this.declared = own.isKnownTo(works);
+			return !this.declared && works.level() >= Release.V0_1_0;
+		})
+			.thenCompose((needed) -> needed ? this.table.submit(own).thenRun(() -> this.declared = true)
+					: CompletableFuture.<Void>completedFuture(null));
+	}
+
+	private Set<String> methods(boolean jobs) {
+		return this.setup.methods.values()
+			.stream()
+			.filter((method) -> (method.job() != null) == jobs)
+			.map(BeanMethod::name)
+			.collect(Collectors.toSet());
 	}
 
 	private List<Cancelled> find(WorkTable works) {

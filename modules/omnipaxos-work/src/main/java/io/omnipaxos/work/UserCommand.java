@@ -270,7 +270,25 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 				throw new WorkRefusedException("The workflow '%s' is done".formatted(this.id));
 			}
 			Children.cancel(table, this.id, at);
+			if (work.state != State.RUNNING && !work.hasEnded() && table.jobs != null
+					&& table.jobs.contains(work.method)) {
+				endJob(table, work, at);
+			}
 			return null;
+		}
+
+		/**
+		 * A job has nothing to undo, so it need not wait for its key, or for a node with
+		 * its method.
+		 */
+		private void endJob(WorkTable table, Work work, Applied at) {
+			Step run = work.steps.get(JobStep.NAME);
+			if (run != null && run.isDone() && work.parent == null) {
+				table.end(this.id, work, State.DONE, run.text(), at);
+			}
+			else {
+				table.end(this.id, work, State.CANCELLED, "it was cancelled", at);
+			}
 		}
 
 	}

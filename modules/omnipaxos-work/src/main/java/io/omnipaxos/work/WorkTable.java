@@ -101,6 +101,9 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** Absent until the level is raised for the first time. */
 	@Nullable Integer formatLevel;
 
+	/** The methods that were jobs when a node last had them. Absent below level 8. */
+	@Nullable Set<String> jobs;
+
 	@NotCompared
 	private final Incidents incidents = new Incidents();
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.state.Applied;
@@ -22,6 +23,26 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 			table.workers().put(at.index(), new Worker(this.lock, this.methods));
 			table.reassign(List.copyOf(table.unassigned()), at);
 			return at.index();
+		}
+
+	}
+
+	/** Tells which methods of a node are jobs. Needs the format level of 0.1.0. */
+	record Declare(Set<String> jobs, Set<String> workflows) implements WorkerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			if (table.jobs == null) {
+				table.jobs = new TreeSet<>();
+			}
+			table.jobs.addAll(this.jobs);
+			table.jobs.removeAll(this.workflows);
+			return null;
+		}
+
+		boolean isKnownTo(WorkTable table) {
+			Set<String> known = Objects.requireNonNullElse(table.jobs, Set.of());
+			return known.containsAll(this.jobs) && this.workflows.stream().noneMatch(known::contains);
 		}
 
 	}

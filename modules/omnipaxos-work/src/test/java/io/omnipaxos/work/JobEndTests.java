@@ -77,6 +77,26 @@ class JobEndTests {
 		assertThat(this.hooks.calls).containsExactly("deaf", "undone");
 	}
 
+	@Test
+	void aJobEndsThatWaitsForItsKeyOrWhoseMethodNoNodeHas() {
+		patiently().until(() -> this.cluster.look((table) -> table.jobs != null));
+		answer(this.work.enqueue("failed", Hooks::inTurn, "key"));
+		this.cluster.await("failed", State.FAILED);
+		answer(this.work.enqueue("holder", Hooks::inTurn, "key"));
+		answer(this.work.cancel("failed"));
+		assertThat(this.cluster.status("failed").state()).isEqualTo(State.CANCELLED);
+
+		this.hooks.answers.release();
+		this.cluster.await("holder", State.DONE);
+		answer(this.cluster.stop(0));
+		answer(this.work.enqueue("job", Hooks::call, "healthy"));
+		answer(this.work.start("workflow", Hooks::saga, "healthy"));
+		List.of("job", "workflow").forEach((id) -> answer(this.work.cancel(id)));
+
+		assertThat(this.cluster.status("job").state()).isEqualTo(State.CANCELLED);
+		assertThat(this.cluster.status("workflow").state()).isEqualTo(State.STUCK);
+	}
+
 	private List<String> fillPlaces(String kind) {
 		List<String> ids = IntStream.range(0, Dispatcher.DEFAULT_CONCURRENCY)
 			.mapToObj((number) -> answer(this.work.enqueue(Hooks::call, kind)))
@@ -114,6 +134,15 @@ class JobEndTests {
 					}
 				}
 			}
+		}
+
+		@Durable(perKey = 1, attempts = 1)
+		void inTurn(String key) {
+			this.calls.add(key);
+			if (this.calls.size() == 1) {
+				throw new IllegalStateException("The first call fails");
+			}
+			this.answers.acquireUninterruptibly();
 		}
 
 		@Durable

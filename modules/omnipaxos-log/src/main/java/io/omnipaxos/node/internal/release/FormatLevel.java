@@ -28,7 +28,8 @@ public final class FormatLevel {
 	public static final String PROPERTY = "omnipaxos.cluster.format-level";
 
 	/** What the newest level brings, for the application log. */
-	private static final String BENEFITS = "lets a child workflow keep its position among the workflows of its key";
+	private static final String BENEFITS = "lets a cancellation end a job that no instance can run,"
+			+ " and lets a child workflow keep its position among the workflows of its key";
 
 	private static final Logger logger = LoggerFactory.getLogger(FormatLevel.class);
 
