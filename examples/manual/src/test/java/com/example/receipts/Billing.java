@@ -17,7 +17,7 @@ class Billing {
 		this.invoices = invoices;
 	}
 
-	@Durable(name = "invoices.write", attempts = 10)
+	@Durable(name = "invoices.write", timeout = "1m", attempts = 10, failOn = IllegalArgumentException.class)
 	@EventListener
 	@Transactional
 	public void bill(OrderPlaced order) {

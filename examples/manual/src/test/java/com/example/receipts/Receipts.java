@@ -14,7 +14,7 @@ class Receipts {
 		this.mail = mail;
 	}
 
-	@Durable(name = "receipts.send")
+	@Durable(name = "receipts.send", timeout = "1m", attempts = 20)
 	@EventListener
 	void send(OrderPlaced order) {
 		this.mail.sendReceipt(order.id());

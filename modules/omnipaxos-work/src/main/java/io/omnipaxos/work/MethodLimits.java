@@ -34,7 +34,7 @@ record MethodLimits(Map<String, Integer> atOnce, Map<String, Integer> perSecond,
 	 * The first match counts, because Spring lists the source with the highest precedence
 	 * first.
 	 */
-	private static Optional<Integer> find(Map<String, Integer> limits, BeanMethod method) {
+	static <T> Optional<T> find(Map<String, T> limits, BeanMethod method) {
 		return limits.entrySet()
 			.stream()
 			.filter((one) -> names(one.getKey(), method))
@@ -43,7 +43,7 @@ record MethodLimits(Map<String, Integer> atOnce, Map<String, Integer> perSecond,
 	}
 
 	/** The name of an environment variable keeps neither case nor hyphens. */
-	private static boolean names(String name, BeanMethod method) {
+	static boolean names(String name, BeanMethod method) {
 		return SEPARATORS.matcher(name)
 			.replaceAll("")
 			.equalsIgnoreCase(SEPARATORS.matcher(method.name()).replaceAll(""));

@@ -59,6 +59,8 @@ public final class WorkRunner {
 
 	private final EndedWorkers ended;
 
+	private volatile JobOptions jobSettings = JobOptions.DECLARED;
+
 	private @Nullable LockLoop loop;
 
 	/** Creates a runner on a node with the {@linkplain #log() log} of the workflows. */
@@ -127,7 +129,7 @@ public final class WorkRunner {
 	 * {@code Steps::inTransaction}
 	 */
 	public String add(Object bean, Class<?> type, Method method, UnaryOperator<Steps> jobOptions) {
-		BeanMethod added = BeanMethod.of(bean, type, method, this.setup.values, jobOptions);
+		BeanMethod added = this.jobSettings.applyTo(BeanMethod.of(bean, type, method, this.setup.values, jobOptions));
 		register(added);
 		return added.name();
 	}
@@ -230,6 +232,21 @@ public final class WorkRunner {
 	}
 
 	/**
+	 * Sets the attempts and the timeouts of jobs. Zero stands for no limit. Call it
+	 * before {@link #add}.
+	 * @param attempts applies to jobs whose {@link Durable @Durable} has none
+	 * @param timeout does the same
+	 * @param attemptsByMethod replaces those of the annotation, by the name of the method
+	 * @param timeoutsByMethod does the same
+	 * @throws IllegalArgumentException if one is negative
+	 */
+	public void jobOptions(int attempts, Duration timeout, Map<String, Integer> attemptsByMethod,
+			Map<String, Duration> timeoutsByMethod) {
+		this.jobSettings = new JobOptions(attempts, timeout, new LinkedHashMap<>(attemptsByMethod),
+				new LinkedHashMap<>(timeoutsByMethod));
+	}
+
+	/**
 	 * Sets how long the IDs and results of finished workflows are kept, and how many. By
 	 * default, that is seven days and 100,000. They also have to fit into the heap. On a
 	 * shared database, only the time applies. The setting of the node that has started
@@ -277,6 +294,7 @@ public final class WorkRunner {
 		}
 		long release = this.setup.methods.values().stream().mapToLong(BeanMethod::code).distinct().sum();
 		this.setup.limits.check(this.setup.methods.values());
+		this.jobSettings.warnOfUnknownNames(this.setup.methods.values());
 		this.loop = new LockLoop("run workflows", this.locks, () -> Worker.newLock(this.ended.self(), release),
 				new Holder());
 		// Callers may ask for results immediately.

@@ -1,6 +1,8 @@
 package io.omnipaxos.autoconfigure.work;
 
 import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
@@ -13,6 +15,7 @@ import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.spring.work.ObservedSteps;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.StepTracing;
 import io.omnipaxos.work.WorkRunner;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +31,7 @@ import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for methods with
@@ -38,7 +42,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = { OmniPaxosAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class })
 @ConditionalOnBean(OmniPaxosNode.class)
-@EnableConfigurationProperties({ QueueProperties.class, RetentionProperties.class })
+@EnableConfigurationProperties({ QueueProperties.class, JobProperties.class, RetentionProperties.class })
 public final class OmniPaxosWorkAutoConfiguration {
 
 	/** For tests that control the time. */
@@ -50,12 +54,12 @@ public final class OmniPaxosWorkAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean
 	WorkRunner omniPaxosWorkRunner(OmniPaxosNode node, ClusterLocks locks, BeanFactory beans, Environment environment,
-			QueueProperties queues, RetentionProperties kept) {
+			QueueProperties queues, JobProperties jobs, RetentionProperties kept) {
 		LateLogs.add(node, WorkRunner.log(), "DurableWork");
 		WorkRunner runner = beans.containsBean(CLOCK)
 				? new WorkRunner(node, locks, beans.getBean(CLOCK, InstantSource.class)) : new WorkRunner(node, locks);
-		runner.trace(new ObservedSteps(
-				beans.getBeanProvider(ObservationRegistry.class).getIfAvailable(() -> ObservationRegistry.NOOP)));
+		runner.trace(tracing(beans, jobs.mdc()));
+		runner.jobOptions(jobs.jobs().attempts(), jobs.jobs().timeout(), jobs.attempts(), jobs.timeouts());
 		runner.runWorkflows(queues.run());
 		runner.concurrency(queues.concurrency());
 		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
@@ -65,6 +69,15 @@ public final class OmniPaxosWorkAutoConfiguration {
 			runner.mapper(beans.getBean(MAPPER, JsonMapper.class));
 		}
 		return runner;
+	}
+
+	private static StepTracing tracing(BeanFactory beans, List<String> mdc) {
+		StepTracing observed = new ObservedSteps(
+				beans.getBeanProvider(ObservationRegistry.class).getIfAvailable(() -> ObservationRegistry.NOOP));
+		return new CompositeStepTracing(SingletonSupplier.of(() -> Stream
+			.concat(Stream.of(observed, new MdcSteps(mdc)), beans.getBeanProvider(StepTracing.class).orderedStream())
+			.distinct()
+			.toList()));
 	}
 
 	@Bean

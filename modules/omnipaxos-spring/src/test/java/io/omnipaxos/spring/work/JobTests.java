@@ -260,7 +260,8 @@ class JobTests {
 			"Retried,Remove @Retryable", "Separate,Remove the propagation", "Lenient,catch it",
 			"Elsewhere,primary transaction manager", "WithSource,Publish a record",
 			"Selective,Select them in the method", "Unreachable,needs a parameter", "Wide,in a record",
-			"Undone,no steps that undoOn", "Limited,use steps.attempts" })
+			"Undone,no steps that undoOn", "Limited,use steps.attempts", "Unitless,is no duration",
+			"Shrinking,Pauses can't grow" })
 	void whatCannotWorkIsRefusedAtTheStart(String bean, String reason) {
 		assertThatThrownBy(() -> start(Class.forName(getClass().getName() + "$" + bean))).hasMessageContaining(reason);
 	}
@@ -533,6 +534,22 @@ class JobTests {
 	static class Undone {
 
 		@Durable(undoOn = Exception.class)
+		void run(String argument) {
+		}
+
+	}
+
+	static class Unitless {
+
+		@Durable(timeout = "5")
+		void run(String argument) {
+		}
+
+	}
+
+	static class Shrinking {
+
+		@Durable(pauses = { "1h", "1s" })
 		void run(String argument) {
 		}
 

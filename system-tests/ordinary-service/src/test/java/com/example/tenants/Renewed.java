@@ -1,0 +1,4 @@
+package com.example.tenants;
+
+record Renewed(String tenant) {
+}
