@@ -68,8 +68,8 @@ final class H2Space {
 	}
 
 	/**
-	 * Returns {@code null} for a server, and for a database that the user has given a
-	 * write delay or a longer retention time.
+	 * Returns {@code null} for a server, during H2's own backup, and if the user has set
+	 * a write delay, a longer retention time, or that no space is reused.
 	 */
 	private static @Nullable MVStore storeOf(Connection connection) throws SQLException {
 		if (!connection.isWrapperFor(JdbcConnection.class)
@@ -84,7 +84,7 @@ final class H2Space {
 			throw closed.getSQLException();
 		}
 		FileStore<?> file = store.getFileStore();
-		return (file != null && file.getAutoCommitDelay() == 0
+		return (file != null && file.isSpaceReused() && file.getAutoCommitDelay() == 0
 				&& file.getRetentionTime() <= file.getDefaultRetentionTime()) ? store : null;
 	}
 

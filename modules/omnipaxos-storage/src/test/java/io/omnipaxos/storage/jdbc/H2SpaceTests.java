@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,9 +32,10 @@ class H2SpaceTests {
 		}
 	}
 
-	@Test
-	void aLongerRetentionTimeOfTheUserIsKept() throws Exception {
-		try (CrashingLog log = new CrashingLog(this.directory, SEED, ";RETENTION_TIME=600000")) {
+	@ParameterizedTest
+	@ValueSource(strings = { ";RETENTION_TIME=600000", ";REUSE_SPACE=FALSE" })
+	void noSpaceIsReusedAgainstTheSettingsOfTheUser(String settings) throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, settings)) {
 			append(log, 100);
 
 			assertThat(log.fileSize()).isGreaterThan(100 * 4096);
