@@ -3,9 +3,6 @@ package io.omnipaxos.node.internal.shared;
 import java.util.List;
 import java.util.Map;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import io.omnipaxos.core.internal.shared.Anchor;
 import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.internal.shared.SharedSnapshot;
@@ -20,7 +17,10 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StoredSnapshot;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.test.internal.MemoryDatabase;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -141,7 +141,7 @@ class SnapshotInsideBatchTests {
 		LogLoop loop = new LogLoop(this.storage, new Roster(new NodeId(2), "host", Map.of()), Map.of(LOG.name(), local),
 				(log, message) -> {
 				}, (log, installed) -> {
-				}, (failure) -> {
+				}, new FormatLevel()::markAsExisting, (failure) -> {
 				});
 		loop.round();
 		loop.offer(LOG.name(), new FetchDecided(1, null, 0));

@@ -6,11 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.omnipaxos.core.internal.shared.Anchor;
 import io.omnipaxos.core.internal.shared.Announcements;
 import io.omnipaxos.core.internal.shared.Batch;
@@ -25,8 +20,13 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.shared.LogFeed.News;
 import io.omnipaxos.test.internal.MemoryDatabase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +51,7 @@ class WakingTests {
 		LogLoop loop = new LogLoop(storage, new Roster(new NodeId(2), "host", Map.of()), Map.of("orders", local),
 				(log, message) -> {
 				}, (log, installed) -> {
-				}, (failure) -> {
+				}, new FormatLevel()::markAsExisting, (failure) -> {
 				});
 		loop.round();
 		Entry entry = new Entry.Command(new ProposalId(new NodeId(3), 1, 1), Payload.EMPTY);
