@@ -57,7 +57,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnNamedNode
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosListenerProperties.class,
-		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class })
+		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class })
 public final class OmniPaxosAutoConfiguration {
 
 	/**
@@ -124,8 +124,8 @@ public final class OmniPaxosAutoConfiguration {
 	OmniPaxosNode omniPaxosNode(OmniPaxosProperties properties, OmniPaxosConfig config, NodeParts parts, Ticks ticks,
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
-			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, ClusterMode mode,
-			ClusterFormation formation) {
+			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
+			ClusterMode mode, ClusterFormation formation) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
@@ -148,6 +148,7 @@ public final class OmniPaxosAutoConfiguration {
 		formation.customize(builder);
 		OmniPaxosNode node = builder.build();
 		ofStates.applyTo(node);
+		format.applyTo(node);
 		new DataReport(mode, formation, parts.storage()).starting(node, properties.storage().type() == Type.MEMORY);
 		return node;
 	}

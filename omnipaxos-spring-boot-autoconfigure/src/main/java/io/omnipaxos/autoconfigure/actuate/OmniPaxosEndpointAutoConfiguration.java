@@ -9,6 +9,7 @@ import io.omnipaxos.spring.internal.EmptyStartGuard;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -36,6 +37,12 @@ public final class OmniPaxosEndpointAutoConfiguration {
 		return new OmniPaxosEndpoint(
 				new Operations(node, states::stream, guard.getIfAvailable(), Backups.asConfigured(node, environment)),
 				properties.tickInterval(), watch.health());
+	}
+
+	@Bean
+	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
+		return new OmniPaxosEndpointWebExtension(endpoint, node);
 	}
 
 }
