@@ -100,6 +100,8 @@ class MixedWorkflowsTests {
 			start(node, true).runWorkflows(true);
 		}
 		assertThat(call(() -> this.nodes.get(0).result("trip"))).isEqualTo("trip/hotel unchanged x");
+		WorkNode rolledBack = start(2, false);
+		assertThat(call(() -> rolledBack.result("trip"))).isEqualTo("trip/hotel unchanged x");
 		checkEffects();
 	}
 

@@ -110,7 +110,9 @@ class ReleasedStorageTests {
 			.contains("turns of 2025: [close 2025-01-03, report 2025-01-03]");
 	}
 
-	/** The data are jobs, queues, and workflows that have left the heap for their table. */
+	/**
+	 * The data are jobs, queues, and workflows that have left the heap for their table.
+	 */
 	@Test
 	void whatTheSeventhReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
 		assertThat(open("released/kept-7.zip", "released/written-7.jar", "seventh.WrittenSeven"))

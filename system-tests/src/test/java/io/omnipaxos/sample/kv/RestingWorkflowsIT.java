@@ -1,25 +1,21 @@
 package io.omnipaxos.sample.kv;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.omnipaxos.sample.faults.RestingApplication;
-import io.omnipaxos.test.FreePorts;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
+import static io.omnipaxos.sample.kv.RestingCluster.patiently;
+import static io.omnipaxos.sample.kv.RestingCluster.previous;
+import static io.omnipaxos.sample.kv.RestingCluster.today;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -30,41 +26,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledIf("io.omnipaxos.test.internal.DatabaseServer#hasPostgreSql")
 class RestingWorkflowsIT {
 
-	private static final Path CLASSES = Path.of("target/test-classes").toAbsolutePath();
-
 	/** So many orders are more than a quarter of the room, at which they would leave. */
 	private static final int EARLY = 250;
 
 	private static final String ROWS = "select from omnipaxos_workflow where ";
 
-	private final Path directory = SampleCluster.emptyDirectory("resting-workflows");
+	private final RestingCluster cluster = new RestingCluster("resting-workflows");
 
-	private final Path steps = this.directory.resolve("steps.txt");
-
-	private final PostgreSql database = new PostgreSql(this.directory);
-
-	private final List<SampleNode> instances = new ArrayList<>();
+	private final PostgreSql database = this.cluster.database;
 
 	private final AtomicInteger orders = new AtomicInteger(EARLY);
-
-	private volatile KvClient client;
 
 	private volatile boolean over;
 
 	@AfterEach
 	void close() {
 		this.over = true;
-		this.instances.forEach(SampleNode::close);
-		this.database.close();
+		this.cluster.close();
 	}
 
 	@Test
 	void nothingIsLostOrStartedTwice() throws IOException {
-		SampleNode previous = start(UnpackedSample.previous(CLASSES, RestingApplication.class.getName()));
-		KvClient ofPrevious = this.client;
-		IntStream.range(0, EARLY).forEach((number) -> start("order", number));
-		SampleNode killed = start(today());
-		SampleNode frozen = start(today());
+		SampleNode previous = this.cluster.start(previous());
+		KvClient ofPrevious = this.cluster.client();
+		IntStream.range(0, EARLY).forEach((number) -> this.cluster.start("order", number));
+		SampleNode killed = this.cluster.start(today());
+		SampleNode frozen = this.cluster.start(today());
 		assertThat(ofPrevious.post("start?method=order&number=0").ok().body().booleanValue()).isFalse();
 		previous.stop(Duration.ofMinutes(1));
 
@@ -75,7 +62,7 @@ class RestingWorkflowsIT {
 		awaitMove();
 		killed.kill();
 
-		start(today());
+		this.cluster.start(today());
 		awaitMove();
 		frozen.pause();
 		awaitLaterRow();
@@ -92,29 +79,6 @@ class RestingWorkflowsIT {
 		this.over = true;
 		customers.join();
 		check();
-	}
-
-	private static List<String> today() {
-		List<String> command = UnpackedSample.program(CLASSES, RestingApplication.class.getName());
-		return command.subList(SampleNode.JAVA.size(), command.size());
-	}
-
-	/** The youngest instance gets the calls, and the oldest one moves the workflows. */
-	private SampleNode start(List<String> program) {
-		int port = FreePorts.take();
-		SampleNode instance = new SampleNode(SampleNode.Site.here(port),
-				this.directory.resolve("instance-%d.log".formatted(this.instances.size())), program,
-				List.of("--spring.config.name=none", "--spring.application.name=shop", "--server.address=127.0.0.1",
-						"--server.port=" + port, "--spring.datasource.url=" + this.database.url(),
-						"--spring.datasource.username=postgres", "--omnipaxos.cluster.discovery=database",
-						"--omnipaxos.storage.jdbc.initialize-schema=always", "--omnipaxos.state.max-size=16MB",
-						"--management.endpoints.web.exposure.include=*",
-						"--management.endpoint.omnipaxoswork.access=unrestricted", "--steps.file=" + this.steps));
-		this.instances.add(instance);
-		instance.start();
-		instance.awaitHealthy();
-		this.client = instance.client();
-		return instance;
 	}
 
 	/** A fault then finds the writer between its copy of a workflow and the eviction. */
@@ -138,10 +102,10 @@ class RestingWorkflowsIT {
 	private void order() {
 		while (!this.over) {
 			int number = this.orders.getAndIncrement();
-			start("order", number);
-			start("mail", number);
+			this.cluster.start("order", number);
+			this.cluster.start("mail", number);
 			answer(number - EARLY);
-			assertThat(start("order", number / 2)).as("a second start of order %s", number / 2).isFalse();
+			assertThat(this.cluster.start("order", number / 2)).as("a second start of order %s", number / 2).isFalse();
 			Pause.of(Duration.ofMillis(50));
 		}
 	}
@@ -153,11 +117,7 @@ class RestingWorkflowsIT {
 		patiently().until(() -> this.database
 			.holds(ROWS + "state = 'DONE' and (method = 'mail' or id = 'order-' || outcome) having count(*) = "
 					+ (2 * all - EARLY)));
-		List<String> started = Files.readAllLines(this.steps)
-			.stream()
-			.distinct()
-			.map((line) -> line.substring(0, line.indexOf(' ')))
-			.toList();
+		List<String> started = this.cluster.started();
 		assertThat(started).doesNotHaveDuplicates().hasSize(2 * all - EARLY);
 		assertThat(started).filteredOn((id) -> id.startsWith("mail"))
 			.isEqualTo(IntStream.range(EARLY, all).mapToObj("mail-%s"::formatted).toList());
@@ -165,31 +125,13 @@ class RestingWorkflowsIT {
 
 	private void operate(String operation) {
 		patiently().ignoreExceptions()
-			.until(() -> this.client.operate("actuator/omnipaxoswork",
-					Map.of("operation", operation, "method", "mail")), KvClient.Answer::isOk);
-	}
-
-	private boolean start(String method, int number) {
-		return call("start?method=%s&number=%s".formatted(method, number));
+			.until(() -> this.cluster.client()
+				.operate("actuator/omnipaxoswork", Map.of("operation", operation, "method", "mail")),
+					KvClient.Answer::isOk);
 	}
 
 	private void answer(int number) {
-		assertThat(call("answer?number=" + number)).as("the answer to order %s", number).isTrue();
-	}
-
-	private boolean call(String path) {
-		return patiently().ignoreExceptions()
-			.until(() -> this.client.post(path), KvClient.Answer::isOk)
-			.body()
-			.booleanValue();
-	}
-
-	private static ConditionFactory patiently() {
-		return Awaitility.await()
-			.pollInSameThread()
-			.pollDelay(Duration.ZERO)
-			.pollInterval(Duration.ofMillis(50))
-			.atMost(Duration.ofMinutes(2));
+		assertThat(this.cluster.answer(number)).as("the answer to order %s", number).isTrue();
 	}
 
 }
