@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.cache.CallEvictions.Eviction;
 import io.omnipaxos.cache.Misses.Miss;
+import io.omnipaxos.cache.RecentPuts.Watch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,7 +259,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 				if (value != null) {
 					this.values.put(key, value, miss.stamp(), digest);
 				}
-				this.evictions.get().startAnnouncing(KeyId.of(this.name, key).puts(digest));
+				this.evictions.get().startAnnouncing(this.freshness.puts().of(KeyId.of(this.name, key), digest));
 			});
 	}
 
@@ -275,7 +276,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	}
 
 	private void announce(Object key, long digest) {
-		List<Put> puts = KeyId.of(this.name, key).puts(digest);
+		List<Put> puts = this.freshness.puts().of(KeyId.of(this.name, key), digest);
 		if (TransactionEvictions.isInTransaction()) {
 			TransactionEvictions.add(this.evictions.get(), puts);
 		}
@@ -318,12 +319,11 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
 	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
 	private void update(Object key, Object stored, long began) {
-		KeyId id = KeyId.of(this.name, key);
-		int slot = id.slot();
+		Watch puts = this.values.watch(key);
+		int slot = puts.slot();
 		this.values.outdate(key);
 		evictEverywhere(slot, (index) -> {
-			if (this.freshness.puts().spare(id, ValueDigest.NONE, began)
-					&& this.freshness.isOnlyEviction(slot, index, began)
+			if (puts.spares(ValueDigest.NONE, began) && this.freshness.isOnlyEviction(slot, index, began)
 					&& this.freshness.isFresh(Slots.ofCache(this.name), began)) {
 				this.values.put(key, stored, index + 1);
 			}

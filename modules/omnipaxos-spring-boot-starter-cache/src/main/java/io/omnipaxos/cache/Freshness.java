@@ -23,7 +23,7 @@ final class Freshness {
 	/** The same before the last eviction of the slot. */
 	private final long[] previous = new long[Slots.COUNT];
 
-	private final RecentPuts puts = new RecentPuts(this::evictSlotOf);
+	private final RecentPuts puts = new RecentPuts();
 
 	private volatile long stamp;
 
@@ -63,14 +63,8 @@ final class Freshness {
 		return stamp >= this.lowest.get(slot);
 	}
 
-	/** Ask these before {@link #isFresh}, which answers for the puts that they drop. */
 	RecentPuts puts() {
 		return this.puts;
-	}
-
-	private synchronized void evictSlotOf(Put put, long fresh) {
-		this.previous[put.slot()] = Math.max(this.previous[put.slot()], fresh);
-		this.lowest.accumulateAndGet(put.slot(), fresh, Math::max);
 	}
 
 	/**
@@ -89,7 +83,7 @@ final class Freshness {
 		if (announced.isEmpty()) {
 			slots.forEach((slot) -> this.previous[slot] = this.lowest.getAndSet(slot, index + 1));
 		}
-		announced.forEach((put) -> this.puts.add(put, index));
+		this.puts.add(announced, index);
 		this.stamp = index + 1;
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.omnipaxos.cache.RecentPuts.Watch;
 import io.omnipaxos.cache.TransactionEvictions.Uncommitted;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,6 @@ final class StampedValues {
 		this.freshness.reading();
 		Stamp stamp = this.stamps.get(key);
 		if (stamp != null && mayServe(stamp)) {
-			renew(stamp);
 			return this.local.get(key);
 		}
 		Object uncommitted = uncommitted(key);
@@ -75,14 +75,6 @@ final class StampedValues {
 		this.freshness.reading();
 		Stamp stamp = this.stamps.get(key);
 		return (stamp != null && mayServe(stamp)) ? this.local.peek(key) : uncommitted(key);
-	}
-
-	/** A put that has spared a value is forgotten later, and then evicts older stamps. */
-	private void renew(Stamp stamp) {
-		long now = this.freshness.stamp();
-		if (this.freshness.puts().anySince(stamp.began()) && now > stamp.began() && isFresh(stamp)) {
-			this.stamps.replace(stamp.key(), stamp, stamp.at(now));
-		}
 	}
 
 	/** Returns the result of a running load that may be served. */
@@ -152,7 +144,7 @@ final class StampedValues {
 
 	/** Same as above, for a value that equal puts spare. */
 	void put(Object key, Object value, long began, long digest) {
-		store(new Stamp(key, KeyId.of(this.name, key), digest, began), value);
+		store(new Stamp(key, watch(key), digest, began), value);
 	}
 
 	/** Stores a value for the current transaction alone, if that has evicted the key. */
@@ -220,7 +212,6 @@ final class StampedValues {
 		this.sweepAt = Integer.MAX_VALUE;
 		try {
 			this.stamps.values().forEach(this::removeIfUnused);
-			this.stamps.values().forEach(this::renew);
 		}
 		finally {
 			this.sweepAt = Math.max(SWEEP_AT_LEAST, 2 * this.stamps.size());
@@ -238,7 +229,11 @@ final class StampedValues {
 	}
 
 	private Stamp stamp(Object key, long began) {
-		return new Stamp(key, KeyId.of(this.name, key), ValueDigest.NONE, began);
+		return new Stamp(key, watch(key), ValueDigest.NONE, began);
+	}
+
+	Watch watch(Object key) {
+		return this.freshness.puts().watch(KeyId.of(this.name, key));
 	}
 
 	private boolean mayServe(Stamp stamp) {
@@ -246,8 +241,7 @@ final class StampedValues {
 	}
 
 	private boolean isFresh(Stamp stamp) {
-		return this.freshness.puts().spare(stamp.id(), stamp.digest(), stamp.began())
-				&& this.freshness.isFresh(stamp.slot(), stamp.began())
+		return stamp.puts().spares(stamp.digest(), stamp.began()) && this.freshness.isFresh(stamp.slot(), stamp.began())
 				&& this.freshness.isFresh(this.cacheSlot, stamp.began());
 	}
 
@@ -255,14 +249,14 @@ final class StampedValues {
 		return TransactionEvictions.hasEvicted(this.freshness, stamp.slot(), this.cacheSlot);
 	}
 
-	private record Stamp(Object key, KeyId id, long digest, long began) {
+	private record Stamp(Object key, Watch puts, long digest, long began) {
 
 		int slot() {
-			return this.id.slot();
+			return this.puts.slot();
 		}
 
 		Stamp at(long other) {
-			return new Stamp(this.key, this.id, this.digest, other);
+			return new Stamp(this.key, this.puts, this.digest, other);
 		}
 
 	}

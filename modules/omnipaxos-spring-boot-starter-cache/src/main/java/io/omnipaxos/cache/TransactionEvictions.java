@@ -1,5 +1,6 @@
 package io.omnipaxos.cache;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ final class TransactionEvictions implements TransactionSynchronization {
 	/** For each slot, the value that only this transaction sees. */
 	private final Map<Integer, Uncommitted> values = new HashMap<>();
 
-	private final Set<Put> puts = new LinkedHashSet<>();
+	private final List<Put> puts = new ArrayList<>();
 
 	private boolean mayWaitLater;
 

@@ -52,10 +52,28 @@ class KeyIdTests {
 		assertThat(evicts(key, key)).isTrue();
 	}
 
+	@Test
+	void atItsOwnInstanceAPutOnlyReachesKeysWithItsHashCode() {
+		ToIntFunction<Sku> ofName = (sku) -> sku.name.hashCode();
+		Sku tea = new Sku("tea", ofName);
+		Sku pen = new Sku("pen", ofName);
+
+		assertThat(evicts(tea, new Sku("tea", ofName), true)).isTrue();
+		assertThat(evicts(tea, pen, true)).isFalse();
+		assertThat(evicts(tea, pen, false)).isTrue();
+	}
+
 	private static boolean evicts(Object put, Object cached) {
+		boolean elsewhere = evicts(put, cached, false);
+		assertThat(evicts(put, cached, true)).as("at its own instance").isEqualTo(elsewhere);
+		return elsewhere;
+	}
+
+	private static boolean evicts(Object put, Object cached, boolean sameInstance) {
 		Freshness freshness = new Freshness();
-		freshness.evicted(Put.encode(KeyId.of("prices", put).puts(1)), 0);
-		return !freshness.puts().spare(KeyId.of("prices", cached), 3, 0);
+		RecentPuts sender = sameInstance ? freshness.puts() : new RecentPuts();
+		freshness.evicted(Put.encode(sender.of(KeyId.of("prices", put), 1)), 0);
+		return !freshness.puts().watch(KeyId.of("prices", cached)).spares(3, 0);
 	}
 
 	static final class Sku {

@@ -78,15 +78,25 @@ class StampedValuesTests {
 	}
 
 	@Test
-	void forgottenPutStillEvictsAndSparesAValueThatWasReadSince() {
+	void forgottenPutHasEvictedItsKeyAndNoOtherOfItsSlot() {
 		StampedValues values = valuesWithBook();
 		values.put("pen", "old", 0);
-		announce(book(1));
-		announce(KeyId.of("prices", "pen").puts(1).get(0));
-		values.get("book");
-		IntStream.range(0, RecentPuts.MOST).forEach((key) -> announce(new Put(Slots.ofHash(key), key, 1)));
+		announce(put("pen", 1));
+		IntStream.rangeClosed(0, RecentPuts.MOST).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
 		assertThat(values.get("book")).isEqualTo("price");
 		assertThat(values.get("pen")).isNull();
+	}
+
+	@Test
+	void valueThatAForgottenPutHasOvertakenIsNotStored() {
+		StampedValues values = valuesWithBook();
+		announce(put("pen", 1));
+		IntStream.range(0, RecentPuts.MOST).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
+		System.gc();
+		values.put("pen", "old", 0);
+		assertThat(values.get("pen")).isNull();
+		values.put("pen", "new", this.freshness.stamp());
+		assertThat(values.get("pen")).isEqualTo("new");
 	}
 
 	/** Release 0.0.6 takes each number for the slot of a key. */
@@ -106,7 +116,11 @@ class StampedValuesTests {
 	}
 
 	private static Put book(long digest) {
-		return KeyId.of("prices", "book").puts(digest).get(0);
+		return put("book", digest);
+	}
+
+	private static Put put(String key, long digest) {
+		return new RecentPuts().of(KeyId.of("prices", key), digest).get(0);
 	}
 
 	private void announce(Put put) {
