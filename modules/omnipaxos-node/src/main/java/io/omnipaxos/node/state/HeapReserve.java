@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Ends the loading of a state just before the heap is full, because an
  * {@link OutOfMemoryError} may end the process without an explanation. A JVM clears all
  * soft references before it throws one. So the loss of some softly referenced bytes is
- * the last warning, and leaves room to react. For one thread.
+ * the last warning, and leaves room to react. It disturbs a running application, so only
+ * {@link Loading} uses it. For one thread.
  */
 final class HeapReserve {
 
@@ -39,39 +40,14 @@ final class HeapReserve {
 	/** A heap that has lost the reserve is too fragmented or full from here on. */
 	private static final double FULL_AFTER_LOSS = 0.85;
 
-	/** A scan keeps what it reads if the used heap grows by so many bytes. */
-	private static final long GROWTH = HEAP / 100;
-
 	private final List<SoftReference<byte[]>> pieces = new ArrayList<>();
-
-	/** Whether what is read is expected to stay in the heap. */
-	private final boolean keeping;
 
 	private long loaded;
 
 	private long checked;
 
-	/** The used heap when a scan first found it full, and zero until then. */
-	private long usedWhenFull;
-
 	/** Is cleared by the first collection after a check. */
 	private WeakReference<Object> sentinel = new WeakReference<>(this);
-
-	HeapReserve() {
-		this(true);
-	}
-
-	private HeapReserve(boolean keeping) {
-		this.keeping = keeping;
-	}
-
-	/**
-	 * Returns one for objects that are usually dropped at once. A heap that was crowded
-	 * before does not end that, as long as it gets no fuller.
-	 */
-	static HeapReserve forScan() {
-		return new HeapReserve(false);
-	}
 
 	/**
 	 * Counts bytes that are becoming objects.
@@ -84,27 +60,18 @@ final class HeapReserve {
 		}
 		this.checked = this.loaded;
 		boolean lost = this.pieces.stream().anyMatch((piece) -> piece.get() == null);
-		if (lost || (this.keeping && this.sentinel.get() == null && isUsed(FULL_WITH_RESERVE))) {
+		if (lost || (this.sentinel.get() == null && isUsed(FULL_WITH_RESERVE))) {
 			this.pieces.clear();
-			if (isUsedWithoutGarbage(lost ? FULL_AFTER_LOSS : FULL) && (this.keeping || getsFuller())) {
+			if (isUsedWithoutGarbage(lost ? FULL_AFTER_LOSS : FULL)) {
 				throw new ExhaustedException(this.loaded);
 			}
 		}
 		this.sentinel = new WeakReference<>(new Object());
 		if (this.pieces.isEmpty() && isUsed(TIGHT)) {
-			while (this.pieces.size() < ((this.usedWhenFull == 0) ? PIECES : PIECES / 2)) {
+			while (this.pieces.size() < PIECES) {
 				this.pieces.add(new SoftReference<>(new byte[PIECE]));
 			}
 		}
-	}
-
-	/** The reserve itself may have filled the heap, so a scan continues with half. */
-	private boolean getsFuller() {
-		if (this.usedWhenFull == 0) {
-			this.usedWhenFull = used();
-			return false;
-		}
-		return used() - this.usedWhenFull > GROWTH;
 	}
 
 	private static boolean isUsedWithoutGarbage(double part) {
@@ -115,11 +82,7 @@ final class HeapReserve {
 	}
 
 	private static boolean isUsed(double part) {
-		return used() > part * HEAP;
-	}
-
-	private static long used() {
-		return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+		return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() > part * HEAP;
 	}
 
 	/** Returns a stream that {@linkplain #load counts} what is read from another. */
@@ -144,7 +107,7 @@ final class HeapReserve {
 		private final long loaded;
 
 		ExhaustedException(long loaded) {
-			super("The heap of %s has no room for a copy of the state".formatted(Room.text(HEAP)));
+			super("The heap of %s has no room for the state".formatted(Room.text(HEAP)));
 			this.loaded = loaded;
 		}
 

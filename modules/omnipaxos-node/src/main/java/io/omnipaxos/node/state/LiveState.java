@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
@@ -24,6 +25,7 @@ import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.internal.follow.PieceListener;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Called;
 import io.omnipaxos.node.state.StateEntry.Closed;
@@ -327,14 +329,23 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 			throw new IllegalStateException("its first commands were trimmed without a snapshot");
 		}
 		Set<String> paused = this.machine.open().paused();
-		this.machine = this.image.readStored(snapshot);
+		boolean replaces = this.machine.next() > 0;
+		if (replaces && lacksRoomForTwo()) {
+			throw new HeapReserve.ExhaustedException(0);
+		}
+		this.machine = this.image.readStored(snapshot, replaces ? UnaryOperator.identity() : this.loading::guard);
 		this.effects.pausesChanged(paused, this.machine.open().paused());
 		this.due.follow(this.machine);
-		this.log.room().loaded(this.size.measure(this.machine));
+		this.size.measure(this.machine);
 		this.progress.restored(this.machine);
 		this.restored = snapshot.id().index();
 		this.effects.needs().restored(this.machine);
 		this.callers.restored(this.machine.answers(), this.restored);
+	}
+
+	private boolean lacksRoomForTwo() {
+		Room room = this.log.room();
+		return this.image.isPlain() && room.size(this.log.name()) > room.small() && !room.fitsCopyOf(this.log.name());
 	}
 
 	/** The state can't be trusted any more, and is rebuilt from the log. */
@@ -350,6 +361,7 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		try {
 			// Closing it first keeps health from reporting a failed listener.
 			subscribed().close();
+			this.loading.end();
 			this.machine = this.image.begin();
 			this.trouble = null;
 			start();

@@ -1,5 +1,6 @@
 package io.omnipaxos.node.state;
 
+import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ final class Loading {
 	private static final long NOTABLE = Room.limitIn(HEAP) / 8;
 
 	/** About what the states take in a heap that is full. */
-	private static final double FITTING = 1.4 * Room.limitIn(HEAP);
+	static final double FITTING = 1.4 * Room.limitIn(HEAP);
 
 	private static final int SAMPLE_BYTES = 256 << 10;
 
@@ -35,7 +36,7 @@ final class Loading {
 	private final DefaultReplicatedLog<byte[]> log;
 
 	/** It is {@code null} once the state has caught up. */
-	private @Nullable HeapReserve reserve = new HeapReserve();
+	private volatile @Nullable HeapReserve reserve = new HeapReserve();
 
 	/** Length of the cluster's log when the states had become large. */
 	private @Nullable CompletableFuture<Long> length;
@@ -62,6 +63,17 @@ final class Loading {
 		else {
 			watching.load(bytes);
 		}
+	}
+
+	/** Counts the bytes of a snapshot, while the state is first loaded. */
+	InputStream guard(InputStream snapshot) {
+		HeapReserve watching = this.reserve;
+		return (watching != null) ? watching.guard(snapshot) : snapshot;
+	}
+
+	/** The state is rebuilt in a running application, whose heap is left alone. */
+	void end() {
+		this.reserve = null;
 	}
 
 	private long knownLength() {

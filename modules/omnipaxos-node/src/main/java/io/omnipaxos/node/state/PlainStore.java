@@ -103,6 +103,10 @@ final class PlainStore<S> implements StateStore<S> {
 		return this.objects.heapBytes(state);
 	}
 
+	boolean isRecursive() {
+		return this.objects.isRecursive();
+	}
+
 	long digestOfStored(InputStream in) {
 		try (JsonParser json = StateImage.JSON.createParser(ObjectReadContext.empty(), in)) {
 			json.nextToken();

@@ -86,8 +86,18 @@ record SnapshotWriter<S>(LiveState<S> state, StateImage<S> image, @Nullable Path
 
 	/** Only a whole copy can tell that a snapshot is wrong. */
 	private boolean isRestored(SnapshotData snapshot, long digest) {
-		return (snapshot.size() > SMALL && this.image.digestOfStored(snapshot) == digest)
-				|| this.image.digest(this.image.read(Pieces.open(snapshot))).orElseThrow() == digest;
+		boolean large = snapshot.size() > SMALL;
+		if (large && !this.image.isRecursive() && this.image.digestOfStored(snapshot) == digest) {
+			return true;
+		}
+		Room room = Room.of(this.state.log());
+		String name = this.state.log().name();
+		if (large && room.used() + room.size(name) > Loading.FITTING) {
+			throw new IllegalStateException(
+					"The heap has no room for a copy of the state %s, which has to check its snapshot. Give every instance a larger heap"
+						.formatted(name));
+		}
+		return this.image.digest(this.image.read(Pieces.open(snapshot))).orElseThrow() == digest;
 	}
 
 	private record Begun(CapturedState captured, LongSupplier rest) {

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 import io.omnipaxos.core.storage.SnapshotData;
 import io.omnipaxos.core.storage.SnapshotInput;
@@ -116,6 +117,11 @@ final class StateImage<S> {
 		return isPlain() && LargeMaps.class.isAssignableFrom(this.types.state());
 	}
 
+	/** Returns whether {@link #digestOfStored} would make a whole copy. */
+	boolean isRecursive() {
+		return ((PlainStore<S>) this.store).isRecursive();
+	}
+
 	StateStore<S> store() {
 		return this.store;
 	}
@@ -141,8 +147,7 @@ final class StateImage<S> {
 	 */
 	long digestOfStored(SnapshotData image) {
 		StateMachine<S> rest = begin();
-		try (InputStream memory = Pieces.open(image);
-				InputStream state = HeapReserve.forScan().guard(Pieces.open(image))) {
+		try (InputStream memory = Pieces.open(image); InputStream state = Pieces.open(image)) {
 			memory.skipNBytes(HEAD);
 			readMemory(memory, new StateMemoryReader(this.types, rest, true), Set.of());
 			state.skipNBytes(image.size() - lengthOfState(image));
@@ -207,6 +212,10 @@ final class StateImage<S> {
 	 * @throws IllegalArgumentException if this is no snapshot, or does not fit the state
 	 */
 	StateMachine<S> read(InputStream image) {
+		return read(image, UnaryOperator.identity());
+	}
+
+	private StateMachine<S> read(InputStream image, UnaryOperator<InputStream> guard) {
 		try {
 			DataInputStream head = new DataInputStream(image);
 			int format = head.read();
@@ -216,11 +225,10 @@ final class StateImage<S> {
 			Pieces memory = Pieces.of(head, head.readInt());
 			try {
 				Set<String> dropped = new TreeSet<>();
-				HeapReserve reserve = new HeapReserve();
-				S state = (this.store instanceof PlainStore<S> plain) ? plain.restore(reserve.guard(image), dropped)
+				S state = (this.store instanceof PlainStore<S> plain) ? plain.restore(guard.apply(image), dropped)
 						: this.store.restore(image);
 				StateMachine<S> machine = new StateMachine<>(this.types, state, this.turn, this.history);
-				readMemory(reserve.guard(Pieces.open(memory)), new StateMemoryReader(this.types, machine, false),
+				readMemory(guard.apply(Pieces.open(memory)), new StateMemoryReader(this.types, machine, false),
 						dropped);
 				return machine;
 			}
@@ -238,10 +246,11 @@ final class StateImage<S> {
 
 	/**
 	 * Restores a state machine from the snapshot at the beginning of a log.
+	 * @param guard wraps the streams whose bytes become objects
 	 * @throws StorageException if it can't be read
 	 */
-	StateMachine<S> readStored(SnapshotInput snapshot) {
-		StateMachine<S> read = read(snapshot);
+	StateMachine<S> readStored(SnapshotInput snapshot, UnaryOperator<InputStream> guard) {
+		StateMachine<S> read = read(snapshot, guard);
 		StorageException failure = snapshot.failure();
 		if (failure != null) {
 			// A store may have treated the failure as the end of the data.

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.LogEntry;
@@ -67,9 +68,6 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 	private static final long REST_NANOS = Duration.ofMinutes(1).toNanos();
 
 	private static final long UNLIMITED = Long.MAX_VALUE;
-
-	/** The part of their room that the states and a copy may take for a moment. */
-	private static final double WITH_COPY = 1.25;
 
 	private static final String OF_LIBRARY = "omnipaxos.";
 
@@ -207,26 +205,25 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 	}
 
 	boolean hasRoomForCopy() {
-		return hasRoomForCopy(Objects.requireNonNull(this.source).log());
+		DefaultReplicatedLog<?> log = Objects.requireNonNull(this.source).log();
+		return log.room().fitsCopyOf(log.name());
 	}
 
 	/**
 	 * Returns whether a state of the application is too large to be checked by a copy.
 	 */
 	static boolean lacksCopy(DefaultReplicatedLog<?> log) {
-		return !log.name().startsWith(OF_LIBRARY) && !hasRoomForCopy(log);
-	}
-
-	private static boolean hasRoomForCopy(DefaultReplicatedLog<?> log) {
-		return log.room().used() + log.room().size(log.name()) <= WITH_COPY * log.room().fitting();
+		return !log.name().startsWith(OF_LIBRARY) && !log.room().fitsCopyOf(log.name());
 	}
 
 	private State plainStateAt(long index, Source<S> from, SnapshotWriter<S> writer) {
 		boolean lacking = lacksCopy(from.log());
 		if (lacking && !this.lackedCopy) {
-			logger.warn("The heap has no room for a copy of the state {}. So its commands wait during each"
-					+ " snapshot, and are checked for determinism only against other instances, and at a start."
-					+ " A larger heap ends that", from.log().name());
+			logger.warn(
+					"The heap has no room for a copy of the state {}. So its commands wait during each"
+							+ " snapshot, and are checked for determinism only against other instances, and at a start."
+							+ " A larger heap ends that, with a higher 'omnipaxos.state.max-size' if that is set",
+					from.log().name());
 		}
 		this.lackedCopy = lacking;
 		if (lacking || from.log().name().startsWith(OF_LIBRARY)) {
@@ -264,13 +261,9 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 		try {
 			copy = copyWritten(index, from, writer);
 		}
-		catch (RuntimeException ex) {
-			Exception reason = (ex instanceof NotAsItWasException) ? ex : HeapReserve.ExhaustedException.in(ex);
-			if (reason == null) {
-				throw ex;
-			}
+		catch (NotAsItWasException ex) {
 			logger.warn("{}. The snapshot is written from the state itself, and commands have to wait",
-					reason.getMessage());
+					ex.getMessage());
 			return writer.ofState(index, UNLIMITED, UNLIMITED);
 		}
 		if (copy != null && !givesWayToStop(from)) {
@@ -298,12 +291,11 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 	 */
 	private SnapshotWriter.@Nullable Held copyWritten(long index, Source<S> from, SnapshotWriter<S> writer) {
 		StateMachine<S> copy = stored(from.log());
-		HeapReserve reserve = new HeapReserve();
 		while (copy.next() < index) {
 			if (givesWayToStop(from)) {
 				return null;
 			}
-			advance(copy, Math.min(index, copy.next() + PIECE), from, reserve, (compared) -> {
+			advance(copy, Math.min(index, copy.next() + PIECE), from, (compared) -> {
 				if (!from.comparisons().isAsItWas(compared, () -> this.image.digest(copy))) {
 					throw new NotAsItWasException(from.log().name(), compared);
 				}
@@ -346,19 +338,18 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 
 	/** Applies the next entries of the log to a second copy. */
 	StateMachine<S> advance(StateMachine<S> copy, long index) {
-		advance(copy, index, Objects.requireNonNull(this.source), new HeapReserve(), (compared) -> {
+		advance(copy, index, Objects.requireNonNull(this.source), (compared) -> {
 		});
 		return copy;
 	}
 
-	private void advance(StateMachine<S> copy, long index, Source<S> from, HeapReserve reserve,
-			LongConsumer comparison) {
+	private void advance(StateMachine<S> copy, long index, Source<S> from, LongConsumer comparison) {
 		while (copy.next() < index) {
 			List<LogEntry<byte[]>> piece = from.log()
 				.read(copy.next(), Math.min(index, copy.next() + PIECE), PIECE_BYTES)
 				.orElseThrow(LogCutException::new);
 			for (LogEntry<byte[]> element : piece) {
-				take(element, copy, reserve, comparison);
+				take(element, copy, comparison);
 			}
 		}
 	}
@@ -366,7 +357,9 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 	/** Returns the state of the last snapshot, or the initial one. */
 	private StateMachine<S> stored(DefaultReplicatedLog<byte[]> log) {
 		try {
-			return log.openSnapshot().map(this.image::readStored).orElseGet(this.image::begin);
+			return log.openSnapshot()
+				.map((snapshot) -> this.image.readStored(snapshot, UnaryOperator.identity()))
+				.orElseGet(this.image::begin);
 		}
 		catch (StorageUnavailableException ex) {
 			throw new LogCutException(ex);
@@ -381,9 +374,8 @@ final class StateSnapshots<S> implements StateKeeper<byte[], byte[]> {
 		return advance(stored(Objects.requireNonNull(this.source).log()), index);
 	}
 
-	private void take(LogEntry<byte[]> element, StateMachine<S> copy, HeapReserve reserve, LongConsumer comparison) {
+	private void take(LogEntry<byte[]> element, StateMachine<S> copy, LongConsumer comparison) {
 		if (element instanceof LogEntry.Decided<byte[]> decided) {
-			reserve.load(decided.value().length);
 			StateEntry entry = StateEntryCodec.decode(decided.value());
 			copy.apply(decided.index(), entry);
 			if (entry instanceof Comparison) {

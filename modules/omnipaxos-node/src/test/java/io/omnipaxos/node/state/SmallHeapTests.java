@@ -1,6 +1,8 @@
 package io.omnipaxos.node.state;
 
-import java.lang.ref.SoftReference;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 import io.omnipaxos.core.ServerConfig;
@@ -20,6 +21,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.test.internal.Patience;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,15 +46,10 @@ class SmallHeapTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "Serial", "G1" })
-	void theRoomIsFullBeforeTheHeapIfTheApplicationTakesHalfOfThat(String collector, @TempDir Path directory)
+	void anApplicationThatTakesMuchOfTheHeapIsWarnedAndKeepsItsLimit(String collector, @TempDir Path directory)
 			throws Exception {
-		assertThat(outputOf(directory, collector, LargeApplication.class)).contains("other objects take");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "Serial", "G1" })
-	void aScanInACrowdedHeapOnlyEndsIfItKeepsWhatItReads(String collector, @TempDir Path directory) throws Exception {
-		assertThat(outputOf(directory, collector, Scans.class)).contains("Read all", "no room for a copy");
+		assertThat(outputOf(directory, collector, LargeApplication.class)).contains("stays nearly full",
+				"'omnipaxos.state.max-size'");
 	}
 
 	private static String outputOf(Path directory, String collector, Class<?> program, String... arguments)
@@ -75,52 +72,32 @@ class SmallHeapTests {
 		}
 	}
 
-	/** Leaves less of the heap than a {@link HeapReserve} takes. */
-	static final class Scans {
-
-		private static final int PIECE = 16 << 10;
-
-		private static final List<byte[]> KEPT = new ArrayList<>();
-
-		private Scans() {
-		}
-
-		public static void main(String[] args) {
-			// This also sets up logging, as an application does before its heap is full.
-			System.out.println("The heap has " + Room.text(Runtime.getRuntime().maxMemory()));
-			SoftReference<byte[][]> rest = new SoftReference<>(new byte[(4 << 20) / PIECE][PIECE]);
-			while (rest.get() != null) {
-				KEPT.add(new byte[PIECE]);
-			}
-			scan((read) -> KEPT.set(0, read));
-			System.out.println("Read all");
-			try {
-				scan(KEPT::add);
-			}
-			catch (HeapReserve.ExhaustedException ex) {
-				KEPT.clear();
-				System.out.println(ex.getMessage());
-			}
-		}
-
-		private static void scan(Consumer<byte[]> reader) {
-			HeapReserve reserve = HeapReserve.forScan();
-			for (int read = 0; read < 20 << 20; read += PIECE) {
-				reserve.load(PIECE);
-				reader.accept(new byte[PIECE]);
-			}
-		}
-
-	}
-
 	static final class LargeApplication {
 
 		private LargeApplication() {
 		}
 
 		public static void main(String[] args) {
-			Collections.addAll(Program.OF_APPLICATION, new byte[800][64 << 10]);
-			Program.run((notes) -> Program.fill(notes, 1000, true));
+			Program.run((notes) -> {
+				Room room = Room.of(notes.log());
+				long limit = room.limit();
+				while (room.used() < 3 << 20) {
+					notes.submit(Notes.Fill.of(20, 1000)).join();
+				}
+				Runtime jvm = Runtime.getRuntime();
+				System.gc();
+				long rest = (long) (0.83 * jvm.maxMemory()) - (jvm.totalMemory() - jvm.freeMemory());
+				Collections.addAll(Program.OF_APPLICATION, new byte[(int) (rest >> 10)][1000]);
+				ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+				System.setErr(new PrintStream(warnings, true, StandardCharsets.UTF_8));
+				Awaitility.await().until(() -> {
+					System.gc();
+					return warnings.toString(StandardCharsets.UTF_8).contains("stays nearly full");
+				});
+				System.out.println(warnings.toString(StandardCharsets.UTF_8));
+				assertThat(room.limit()).isEqualTo(limit);
+				return 0;
+			});
 		}
 
 	}

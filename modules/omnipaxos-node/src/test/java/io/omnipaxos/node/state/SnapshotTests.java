@@ -9,12 +9,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.state.Inventory.Reservation;
 import io.omnipaxos.node.state.Inventory.Reserve;
 import io.omnipaxos.node.state.Inventory.Restock;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.node.state.StateCluster.answer;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,14 +91,17 @@ class SnapshotTests {
 	/**
 	 * What it had submitted just before its connection was lost is decided without it,
 	 * and no longer in the log when it returns: the snapshot contains the answers.
+	 * Without room for a copy, the node first drops its old state.
 	 */
-	@Test
-	void aNodeThatGetsASnapshotAnswersWhatItCovers() {
+	@ParameterizedTest
+	@ValueSource(longs = { 0, 1L << 40 })
+	void aNodeThatGetsASnapshotAnswersWhatItCovers(long sizeOfState) {
 		answer(this.cluster.state(1).submit(new Restock("book", STOCK)));
 		NodeId leader = Awaitility.await()
 			.until(() -> this.cluster.log(1).leader(), (found) -> found.isPresent())
 			.get();
 		long follower = leader.value() % 3 + 1;
+		answer(this.cluster.state(follower).read((it) -> it.stock("book")));
 		this.cluster.network().cut(leader, new NodeId(follower));
 		this.cluster.network().cut(new NodeId(follower % 3 + 1), new NodeId(follower));
 		List<CompletableFuture<Reservation>> waiting = new ArrayList<>();
@@ -105,6 +111,7 @@ class SnapshotTests {
 		long other = follower % 3 + 1;
 		reserve((other == leader.value()) ? other : leader.value(), 1500);
 		Awaitility.await().until(() -> this.cluster.log(leader.value()).indexes().compacted() > 200);
+		Room.of(this.cluster.log(follower)).measured(this.cluster.log(follower).name(), sizeOfState);
 		this.cluster.network().healAll();
 
 		waiting.forEach((call) -> assertThat(answer(call).accepted()).isTrue());

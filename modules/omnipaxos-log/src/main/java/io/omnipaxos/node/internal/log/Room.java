@@ -30,21 +30,13 @@ public final class Room {
 	/** The rest is for requests, the garbage collector, and work that was accepted. */
 	private static final double SHARE = 0.6;
 
-	/**
-	 * The share of what a large application leaves, which already covers its requests.
-	 */
-	private static final double SHARE_OF_REST = 0.7;
-
-	/**
-	 * The application lowers the limit to this fraction at most, because what it holds
-	 * may be a cache that gives way.
-	 */
-	private static final int LEAST = 8;
-
 	private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	/** What remains of the share if snapshots have to stay in the heap. */
 	private static final double WITHOUT_FILES = 0.45;
+
+	/** The part of their room that the states and a copy may take for a moment. */
+	private static final double WITH_COPY = 1.25;
 
 	private static final double NEARLY_FULL = 0.7;
 
@@ -62,9 +54,11 @@ public final class Room {
 
 	private final AtomicBoolean warnedFull = new AtomicBoolean();
 
+	private final AtomicBoolean warnedOfHeap = new AtomicBoolean();
+
 	private final long heap;
 
-	private final ApplicationHeap application;
+	private final ApplicationHeap application = new ApplicationHeap();
 
 	private volatile long lookedNanos = System.nanoTime();
 
@@ -82,7 +76,6 @@ public final class Room {
 
 	Room(long heap) {
 		this.heap = heap;
-		this.application = new ApplicationHeap(heap);
 	}
 
 	/** Returns the room of a log's node. A log without a node has an empty one. */
@@ -115,31 +108,42 @@ public final class Room {
 	}
 
 	private long limitHere() {
-		return (this.limit > 0) ? this.limit : withFiles(fitting());
+		return (this.limit > 0) ? this.limit : withFiles(limitIn(this.heap));
 	}
 
 	private static long withFiles(long bytes) {
 		return TemporaryFiles.areFailing() ? (long) (WITHOUT_FILES * bytes) : bytes;
 	}
 
-	/** Returns the bytes that fit next to the application, whatever limit is set. */
-	public long fitting() {
+	/**
+	 * Returns whether a second copy of a state fits into this heap. A lower limit may
+	 * have been set because the application needs the rest, which only matters for a
+	 * large copy.
+	 */
+	public boolean fitsCopyOf(String log) {
 		long most = limitIn(this.heap);
-		return Math.min(most, Math.max(most / LEAST, (long) (SHARE_OF_REST * (this.heap - this.application.bytes()))));
+		long room = (size(log) > most / SMALL) ? Math.min(most, steadyLimit()) : most;
+		return used() + size(log) <= WITH_COPY * room;
 	}
 
-	/** Notices what the latest garbage collection has left. */
 	public void tick() {
 		long now = System.nanoTime();
 		if (now - this.lookedNanos >= LOOK_NANOS) {
 			this.lookedNanos = now;
-			collected(ApplicationHeap.Reading.ofThisJvm());
+			review();
+			warnOfHeap();
 		}
 	}
 
-	void collected(ApplicationHeap.Reading reading) {
-		this.application.take(reading, used());
-		review();
+	/** Warns once if the heap is likely to run out before the limit is reached. */
+	private void warnOfHeap() {
+		if (!this.warnedOfHeap.get() && used() > small() && !isFull() && this.application.staysFull()
+				&& !this.warnedOfHeap.getAndSet(true)) {
+			logger.warn("The heap of {} stays nearly full, although the replicated states only take {} of the {} that"
+					+ " they may have. Unless it is filled by a cache that gives way, a backlog can end in an"
+					+ " OutOfMemoryError. Set 'omnipaxos.state.max-size' to what your own objects leave, or give the"
+					+ " instance a larger heap", text(this.heap), text(used()), text(limit()));
+		}
 	}
 
 	/** Returns what the other instances have to know. */
@@ -208,11 +212,6 @@ public final class Room {
 		warn();
 	}
 
-	/** A state is counted only once it is read, and has looked like the application. */
-	public void loaded(long bytes) {
-		this.application.handOver(bytes);
-	}
-
 	/** Stops counting a state that this instance could not load. */
 	public void dropped(String log) {
 		Long before = this.sizes.remove(log);
@@ -268,8 +267,7 @@ public final class Room {
 		if (this.limit > 0) {
 			return "raise 'omnipaxos.state.max-size' on every instance, together with its heap";
 		}
-		return "give every instance a larger heap" + ((fitting() < limitIn(this.heap))
-				? ": other objects take %s of its %s".formatted(text(this.application.bytes()), text(this.heap)) : "");
+		return "give every instance a larger heap";
 	}
 
 	/** Returns a number of bytes as people read it. */

@@ -132,6 +132,11 @@ public final class PlainObjects<T> {
 		return new HeapSize().ofAll(this.shape, object);
 	}
 
+	/** Returns whether objects of the type can contain others of their own type. */
+	public boolean isRecursive() {
+		return this.recursive;
+	}
+
 	/**
 	 * Returns the digest of the object that {@link #read} would create, usually without
 	 * having all of it in the heap. It may differ if one field is a view of another.
