@@ -465,12 +465,7 @@ final class Attempt {
 		if (committing) {
 			throw late;
 		}
-		// No compensation must overtake the step that it undoes.
-		boolean patient = !this.branch.hasLost() || this.journal.names.hasCompensations();
-		await(result, (patient && rest.compareTo(GRACE) > 0) ? rest : GRACE);
-		if (isJob() && !result.isDone()) {
-			abort();
-		}
+		awaitInterrupted(result, rest);
 		if (this.transaction == null && this.journal.names.hasCompensations() && !this.journal.isUndoing(this.branch)) {
 			awaitCommits(commits, thread, result);
 		}
@@ -479,6 +474,15 @@ final class Attempt {
 		}
 		this.branch.checkRace();
 		throw this.journal.isCancelling() ? this.branch.leave(Why.CANCELLED, "the workflow was cancelled") : late;
+	}
+
+	private void awaitInterrupted(CompletableFuture<?> result, Duration rest) {
+		// No compensation must overtake the step that it undoes.
+		boolean patient = !this.branch.hasLost() || this.journal.names.hasCompensations();
+		await(result, (patient && rest.compareTo(GRACE) > 0) ? rest : GRACE);
+		if (isJob() && !result.isDone()) {
+			abort();
+		}
 	}
 
 	/** The database ignores an interrupt, and tells the outcome only to the step. */

@@ -40,7 +40,8 @@ class AdvisedProjectionTests {
 		try (ProjectingApplication application = start(projection)) {
 			Guard guard = application.bean(Outer.class).guard();
 			await().until(() -> guard.calls.contains("startOver outside"));
-			List.of("A1", "skipped", "A2", "A3").forEach((seat) -> application.seats().submit(new Book(seat, "Ann")));
+			List.of("A1", "skipped", "A2", "A3")
+				.forEach((seat) -> application.seats().submit(new Book(seat, "Ann")).join());
 
 			await().untilAsserted(() -> assertThat(seats()).containsExactly("A1", "A2", "A3"));
 			assertThat(guard.calls).containsOnly("startOver outside", "booked outside");
@@ -52,7 +53,7 @@ class AdvisedProjectionTests {
 		try (ProjectingApplication application = start(Tickets.class)) {
 			Guard guard = application.bean(Outer.class).guard();
 			await().until(() -> guard.calls.contains("startOver outside"));
-			application.seats().submit(new Rush(2));
+			application.seats().submit(new Rush(2)).join();
 
 			await().untilAsserted(() -> assertThat(guard.calls).endsWith("returned inside", "returned inside"));
 		}
@@ -63,7 +64,7 @@ class AdvisedProjectionTests {
 		try (ProjectingApplication application = start(Tickets.class)) {
 			Guard guard = application.bean(Outer.class).guard();
 			await().until(() -> guard.calls.contains("startOver outside"));
-			application.seats().submit(new Book("fails once", "Ann"));
+			application.seats().submit(new Book("fails once", "Ann")).join();
 
 			await().untilAsserted(() -> assertThat(seats()).containsExactly("fails once"));
 			assertThat(guard.calls).contains("swallowed");
