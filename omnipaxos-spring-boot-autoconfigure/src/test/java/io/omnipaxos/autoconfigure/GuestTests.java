@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementContextAutoConfiguration;
@@ -123,6 +124,19 @@ class GuestTests {
 
 		assertThat(early).contains("omniPaxosConsole", "omniPaxosReadOnlyFilter")
 			.doesNotContain("dataSource", "omniPaxosNode");
+	}
+
+	@Test
+	void aLazyApplicationAnswersTheConsolesOfOthers() {
+		new WebApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(OmniPaxosAutoConfiguration.class,
+					OmniPaxosEndpointAutoConfiguration.class, OmniPaxosConsoleAutoConfiguration.class))
+			.withPropertyValues(ALONE)
+			.withPropertyValues("omnipaxos.console.enabled=true", "management.endpoints.web.exposure.include=omnipaxos")
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.run((context) -> assertThat(context.getBeanFactory().getSingletonNames())
+				.contains("omniPaxosClusterReports"));
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the data of the console. The
@@ -44,7 +45,9 @@ public final class OmniPaxosConsoleAutoConfiguration {
 		return new NodeObserver(node, ticks.scheduler(), changes, watch.health());
 	}
 
+	/** It also answers the consoles of other nodes. */
 	@Bean
+	@Lazy(false)
 	@ConditionalOnBean(OmniPaxosEndpoint.class)
 	ClusterReports omniPaxosClusterReports(OmniPaxosNode node, NodeObserver observer) {
 		return new ClusterReports(node, observer);
