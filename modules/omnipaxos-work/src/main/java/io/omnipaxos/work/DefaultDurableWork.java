@@ -180,6 +180,14 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		return new CommittedStarts(this, this.setup, this.calls, true).submit(texts);
 	}
 
+	@Override
+	public CompletableFuture<List<String>> mayRepeatSteps(List<String> ids) {
+		// A work that this node does not know yet must not count as one that has ended.
+		return this.calls.read((reports) -> true)
+			.thenCompose((current) -> new Listings(this.calls, this.setup).each(ids,
+					(reports, id) -> Optional.of(id).filter(reports::mayRepeatSteps)));
+	}
+
 	/** Asks no other node, because the caller holds a connection. */
 	private boolean isKnownHere(String id) {
 		return this.calls.readLocal((reports) -> reports.find(id).isPresent()).join();

@@ -58,6 +58,17 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 			.isPresent();
 	}
 
+	/**
+	 * Returns whether a work may run a step again. One that was interrupted has left no
+	 * trace, so this is only ruled out while the method waits of its own accord.
+	 */
+	boolean mayRepeatSteps(String id) {
+		Work work = this.table.work(id);
+		boolean rests = work.state == State.WAITING && work.queuedSince == 0 && !this.table.awaitingRoom.contains(id);
+		return !work.hasEnded()
+				&& (!rests || work.steps.values().stream().anyMatch((step) -> step.attempts() > 0 && !step.isDone()));
+	}
+
 	/** Returns how many works in a state have left the heap. */
 	int countStored(State state) {
 		Archive archive = this.table.archive;

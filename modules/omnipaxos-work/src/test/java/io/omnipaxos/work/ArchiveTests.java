@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.DeferredStarts;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.MethodRow;
@@ -304,6 +305,27 @@ class ArchiveTests {
 
 	@Test
 	@Tag("full")
+	void onlyWorkflowsThatNeitherRestNorHaveEndedMayRepeatAStep() {
+		try (WorkCluster cluster = cluster(NONE)) {
+			DurableWork work = cluster.work(1);
+			answer(work.start("done", Shop::pay, "tea"));
+			answer(work.start("resting", Shop::approve, "tea"));
+			awaitEmptyHeap(cluster);
+			answer(work.pause("shop.mail"));
+			answer(work.start("queued", Shop::mail, "tea"));
+			answer(work.start("failed", Shop::check, "bad"));
+			answer(work.start("retrying", Shop::insist, "tea"));
+			cluster.await("failed", State.FAILED);
+			cluster.await("retrying", "call");
+
+			assertThat(answer(((DeferredStarts) work)
+				.mayRepeatSteps(List.of("done", "resting", "queued", "failed", "retrying", "unknown"))))
+				.containsExactly("queued", "failed", "retrying");
+		}
+	}
+
+	@Test
+	@Tag("full")
 	void anIdIsFreeOnceItsRowHasExpired() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(2);
@@ -401,6 +423,13 @@ class ArchiveTests {
 				throw new IllegalStateException("It is bad");
 			}
 			return "good";
+		}
+
+		@Durable(name = "shop.insist")
+		void insist(String item, Steps steps) {
+			steps.run("call", (key) -> {
+				throw new RetryAfterException(Duration.ofHours(1), null);
+			});
 		}
 
 		@Durable(name = "shop.delegate")

@@ -1,9 +1,7 @@
 package io.omnipaxos.spring.work;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,16 +12,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 
 import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
-import io.omnipaxos.work.DurableWork;
-import io.omnipaxos.work.StepStatus;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
-import io.omnipaxos.work.WorkStatus;
-import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.DeferredStarts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -174,7 +167,7 @@ final class StartRelay {
 		Map<String, CompletableFuture<Boolean>> started = new LinkedHashMap<>();
 		starts.forEach((start) -> started.put(start.key(), answers.next().thenApply((passed) -> true)));
 		try {
-			finish(started, WorkTables::removeStarts);
+			finish(started);
 		}
 		catch (CompletionException ex) {
 			// The next page must not overtake a start that has only met an outage.
@@ -209,53 +202,30 @@ final class StartRelay {
 		}
 	}
 
-	/** A step of a workflow that is in progress may still run again. */
+	/** The row of a step is needed until the log has its result. */
 	private void removeUnneeded(List<Map.Entry<String, String>> steps) {
 		for (int from = 0; from < steps.size(); from += WorkTables.PAGE) {
-			Map<String, CompletableFuture<Boolean>> over = new LinkedHashMap<>();
-			Map<String, CompletableFuture<Boolean>> works = new HashMap<>();
-			steps.subList(from, Math.min(from + WorkTables.PAGE, steps.size()))
-				.forEach((step) -> over.put(step.getKey(),
-						works.computeIfAbsent(step.getValue(), this::isPastOldSteps)));
-			finish(over, WorkTables::removeSteps);
+			List<Map.Entry<String, String>> page = steps.subList(from, Math.min(from + WorkTables.PAGE, steps.size()));
+			List<String> needed = ((DeferredStarts) this.runner.work())
+				.mayRepeatSteps(page.stream().map(Map.Entry::getValue).distinct().toList())
+				.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+				.join();
+			this.tables.removeSteps(
+					page.stream().filter((step) -> !needed.contains(step.getValue())).map(Map.Entry::getKey).toList());
 			// Callers may wait for their starts.
 			pass();
 		}
 	}
 
-	private CompletableFuture<Boolean> isPastOldSteps(String id) {
-		DurableWork work = this.runner.work();
-		return work.status(id)
-			.thenCompose((status) -> status.filter((found) -> found.state() == State.WAITING).isPresent()
-					? work.steps(id).thenApply(StartRelay::isLaterRound)
-					: CompletableFuture.completedFuture(hasEnded(status)));
-	}
-
-	/**
-	 * A workflow that restarts never ends. Its old rows are of earlier rounds if all its
-	 * steps are recent, and none is to be attempted again.
-	 */
-	private static boolean isLaterRound(List<StepStatus> steps) {
-		Instant oldest = Instant.now().minus(STEPS_KEPT);
-		return !steps.isEmpty() && steps.stream()
-			.allMatch((step) -> step.since().isAfter(oldest) && (step.attempts() == 0 || step.state() == State.DONE));
-	}
-
-	private static boolean hasEnded(Optional<WorkStatus> status) {
-		return status.map((found) -> found.state() == State.DONE || found.state() == State.CANCELLED).orElse(true);
-	}
-
-	/**
-	 * Removes the rows whose futures are true, and then throws a failure of the others.
-	 */
-	private void finish(Map<String, CompletableFuture<Boolean>> rows, BiConsumer<WorkTables, List<String>> removal) {
+	/** Removes the rows of the starts that were passed on, and then throws a failure of the others. */
+	private void finish(Map<String, CompletableFuture<Boolean>> rows) {
 		try {
 			CompletableFuture.allOf(rows.values().toArray(CompletableFuture<?>[]::new))
 				.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
 				.join();
 		}
 		finally {
-			removal.accept(this.tables,
+			this.tables.removeStarts(
 					rows.entrySet()
 						.stream()
 						.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))

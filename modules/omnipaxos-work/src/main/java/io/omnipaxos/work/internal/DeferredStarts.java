@@ -3,7 +3,7 @@ package io.omnipaxos.work.internal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** What transactions need for their starts. */
+/** What transactions need for their starts, and for the rows of their steps. */
 public interface DeferredStarts {
 
 	/**
@@ -33,5 +33,11 @@ public interface DeferredStarts {
 	 * @return a future for each. It is refused if this node lacks the method
 	 */
 	List<CompletableFuture<Void>> startStored(List<String> starts);
+
+	/**
+	 * Returns those of some workflows that may still repeat a step that they have begun.
+	 * The others have ended, or the log has the results of all their steps.
+	 */
+	CompletableFuture<List<String>> mayRepeatSteps(List<String> ids);
 
 }
