@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The thread with which a worker looks after the {@link WorkflowTable}. Only the oldest
- * worker writes, but nothing is lost if two take themselves for it.
+ * worker writes and loads, but nothing is lost if two take themselves for it.
+ * <p>
+ * It writes and loads in turns, because an eviction undoes the preparation of a load. But
+ * a lock can block writes for minutes, so another thread makes them, and loads continue.
  */
 final class Archiver {
 
@@ -33,6 +36,12 @@ final class Archiver {
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
 	private static final Duration FAREWELL = Duration.ofSeconds(3);
+
+	/** Loads wait so long for the writes of their turn. */
+	private static final Duration WRITES_FIRST = Duration.ofSeconds(1);
+
+	/** Health reports a table that has taken no turn of writes for so long. */
+	private static final Duration BLOCKED = Duration.ofSeconds(10);
 
 	/** Other tasks must not wait until a flood of ends or expired rows is over. */
 	private static final int BATCHES_AT_ONCE = 4;
@@ -65,7 +74,13 @@ final class Archiver {
 
 	private long expireAt = this.begun;
 
-	private @Nullable String objection;
+	/** The latest turn of writes, and whether there may soon be more to write. */
+	private CompletableFuture<Boolean> writing = CompletableFuture.completedFuture(false);
+
+	/** When the last turn of writes has ended without a failure. */
+	private volatile long writtenAt = this.begun;
+
+	private volatile @Nullable String objection;
 
 	/** The finished works that may lack a row. */
 	private List<String> unchecked = List.of();
@@ -98,23 +113,25 @@ final class Archiver {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void run() {
-		boolean writes = false;
+		boolean oldest = false;
 		while (!this.stopping.isDone()) {
 			boolean busy = false;
 			try {
 				View view = this.table.readLocal(this::view).join();
-				writes = isPrepared(view) && view.oldest();
-				busy = writes && round(view);
+				oldest = view.oldest();
+				busy = round(view);
 			}
 			catch (RuntimeException | OutOfMemoryError ex) {
 				report(ex);
 			}
-			if (!busy || !this.evictor.isBehind()) {
+			if (!busy || !this.writing.isDone() || !this.evictor.isBehind()) {
 				LockLoop.await(this.stopping, busy ? BUSY_PAUSE : IDLE_PAUSE);
 			}
 		}
+		Participants.of(this.table.log()).tableBlocked(false);
 		try {
-			while (writes && this.writer.writeEnds()) {
+			this.writing.join();
+			while (oldest && this.lookups.hasTable && this.writer.writeEnds()) {
 				logger.debug("More ends wait for their rows");
 			}
 		}
@@ -161,9 +178,6 @@ final class Archiver {
 
 	/** An empty table must not replace one that had works. */
 	private boolean isPrepared(View view) {
-		if (view.archived()) {
-			this.lookups.quick.keep();
-		}
 		if (!this.lookups.hasTable && System.nanoTime() - this.prepareAt >= 0) {
 			String found = this.lookups.slow.call((rows) -> Optional.ofNullable(rows.prepare(!view.evicted())))
 				.join()
@@ -190,7 +204,31 @@ final class Archiver {
 
 	/** Returns whether there may soon be more to do. */
 	private boolean round(View view) {
-		boolean busy = attempt(this::writeEnds);
+		if (view.archived()) {
+			this.lookups.quick.keep();
+		}
+		if (this.writing.isDone()) {
+			this.writing = CompletableFuture.supplyAsync(() -> attempt(() -> write(view)),
+					this.setup.threads.callbacks());
+			LockLoop.await(this.writing, WRITES_FIRST);
+		}
+		Participants.of(this.table.log()).tableBlocked(System.nanoTime() - this.writtenAt > BLOCKED.toNanos());
+		boolean busy = view.oldest() && view.archived() && this.objection == null
+				&& attempt(() -> this.refiller.run(this.setup.shares()));
+		return this.writing.getNow(false) || busy;
+	}
+
+	private boolean write(View view) {
+		boolean busy = isPrepared(view) && view.oldest() && writeRows(view);
+		this.writtenAt = System.nanoTime();
+		return busy;
+	}
+
+	private boolean writeRows(View view) {
+		// A foreign key of the application may refuse deletions, which must not stop the
+		// rest.
+		boolean busy = attempt(() -> expire(view.retention()));
+		busy |= writeEnds();
 		if (view.needed()) {
 			this.table.submit(new UseTable()).join();
 			logger.info("From now on, workflows that have ended or wait for long leave the heap for the table {}",
@@ -200,17 +238,14 @@ final class Archiver {
 			return true;
 		}
 		if (view.archived()) {
-			Shares shares = this.setup.shares();
-			busy |= attempt(() -> this.refiller.run(shares));
-			busy |= System.nanoTime() - this.evictAt < 0 || attempt(() -> this.evictor.run(shares));
+			busy |= System.nanoTime() - this.evictAt < 0 || this.evictor.run(this.setup.shares());
 		}
 		else {
-			busy |= attempt(this::completeHistory);
+			busy |= completeHistory();
 		}
-		return attempt(() -> expire(view.retention())) || busy;
+		return busy;
 	}
 
-	/** Timers must still fire while rows can be read, but not written. */
 	private boolean attempt(BooleanSupplier task) {
 		try {
 			return task.getAsBoolean();

@@ -27,7 +27,10 @@ final class Lookups {
 	private static final List<Duration> PAUSES = List.of(Duration.ofMillis(100), Duration.ofSeconds(1),
 			Duration.ofSeconds(3));
 
-	/** For callers, whom neither large writes nor the searches of operators may delay. */
+	/**
+	 * For callers and loads, which neither writes nor the searches of operators may
+	 * delay.
+	 */
 	final TableConnection quick;
 
 	/** For all other statements. */

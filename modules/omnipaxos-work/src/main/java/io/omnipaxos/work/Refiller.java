@@ -120,7 +120,7 @@ final class Refiller {
 	}
 
 	private List<Head> line(String line, long place, String id, long until, int most) {
-		return this.setup.lookups().slow.call((rows) -> rows.line(line, place, id, until, most)).join();
+		return this.setup.lookups().quick.call((rows) -> rows.line(line, place, id, until, most)).join();
 	}
 
 	private static List<Head> first(List<Head> heads, Shares shares) {
@@ -134,7 +134,7 @@ final class Refiller {
 			.join();
 		List<StoredWork.Columns> columns = new ArrayList<>();
 		for (List<Head> part : Portions.of(missing, Head::length, 4 * Portions.BYTES)) {
-			this.setup.lookups().slow.call((rows) -> rows.rows(part.stream().map(Head::id).toList()))
+			this.setup.lookups().quick.call((rows) -> rows.rows(part.stream().map(Head::id).toList()))
 				.join()
 				.forEach((row) -> columns.add(StoredWork.toLoad(row)));
 		}

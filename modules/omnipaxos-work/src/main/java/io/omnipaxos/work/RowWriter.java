@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,18 +45,36 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 		}).join();
 	}
 
-	/** Writes the finished works that lack a row, without their arguments and steps. */
+	/** Writes the finished works that lack a row, without their steps. */
 	void complete(List<String> ids) {
 		for (List<String> part : Portions.of(ids, (id) -> 1, Long.MAX_VALUE)) {
-			Map<String, Long> written = revisions(part);
+			List<Head> heads = heads(part);
+			Map<String, Long> written = heads.stream().collect(Collectors.toMap(Head::id, Head::revision));
+			Map<String, Integer> lengths = heads.stream().collect(Collectors.toMap(Head::id, Head::length));
 			Iterator<String> rest = part.iterator();
 			while (rest.hasNext()) {
-				write(this.table
+				List<StoredWork> copies = this.table
 					.readLocal((works) -> copies(works, rest,
 							(id) -> lacksRow(works, id, written.getOrDefault(id, Long.MIN_VALUE))))
-					.join(), Long.MAX_VALUE);
+					.join();
+				Portions.of(copies, (copy) -> lengths.getOrDefault(copy.id, 0), BATCH_BYTES)
+					.forEach((batch) -> write(withArguments(batch, written.keySet()), Long.MAX_VALUE));
 			}
 		}
+	}
+
+	/** A work that has waited in the table has left its argument in its old row. */
+	private List<StoredWork> withArguments(List<StoredWork> copies, Set<String> withRows) {
+		Map<String, StoredWork> wanted = copies.stream()
+			.filter((copy) -> withRows.contains(copy.id) && !copy.work.erased)
+			.collect(Collectors.toMap((copy) -> copy.id, (copy) -> copy));
+		for (WorkflowRow row : this.setup.lookups().slow.call((rows) -> rows.rows(wanted.keySet())).join()) {
+			StoredWork copy = wanted.get(row.head().id());
+			if (copy != null && StoredWork.read(row).work.roundKey().equals(copy.work.roundKey())) {
+				copy.argument = row.argument();
+			}
+		}
+		return copies;
 	}
 
 	private static boolean lacksRow(WorkTable works, String id, long written) {
@@ -81,10 +100,11 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 
 	/** Returns the revisions of the rows, by id. */
 	Map<String, Long> revisions(List<String> ids) {
-		return this.setup.lookups().slow.call((rows) -> rows.heads(ids))
-			.join()
-			.stream()
-			.collect(Collectors.toMap(Head::id, Head::revision));
+		return heads(ids).stream().collect(Collectors.toMap(Head::id, Head::revision));
+	}
+
+	private List<Head> heads(List<String> ids) {
+		return this.setup.lookups().slow.call((rows) -> rows.heads(ids)).join();
 	}
 
 	/** Leaves out a work that is too large for the database, or for its way back. */
@@ -123,13 +143,14 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 
 	private void setAside(WorkflowRow row, Throwable refusal) {
 		StoredWork whole = StoredWork.read(row);
+		boolean hasDetails = whole.work.hasEnded() && whole.argument != null;
 		if (WARNING.isDue()) {
 			logger.warn("The table {} has refused the row of the workflow '{}', which {}: {}", WorkflowTable.NAME,
 					ForeignText.of(whole.id),
-					(whole.steps != null) ? "is written without its argument and steps" : "stays in the heap",
+					hasDetails ? "is written without its argument and steps" : "stays in the heap",
 					ForeignText.of(String.valueOf(refusal.getMessage()).lines().findFirst().orElse("")));
 		}
-		if (whole.steps != null) {
+		if (hasDetails) {
 			write(List.of(StoredWork.of(whole.id, whole.work)), Long.MAX_VALUE);
 		}
 	}
@@ -140,7 +161,8 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 		// three.
 		long longest = 2L * Participants.of(this.table.log()).entryLimit().bytes() / 3;
 		if (row.head().length() > longest) {
-			return (work.steps != null) ? fitting(StoredWork.of(work.id, work.work)) : List.of();
+			return (work.work.hasEnded() && work.argument != null) ? fitting(StoredWork.of(work.id, work.work))
+					: List.of();
 		}
 		boolean canReturn = work.work.hasEnded() || StoredWork.toLoad(row).bytes() <= this.setup.roomOfEntry();
 		return canReturn ? List.of(row) : List.of();

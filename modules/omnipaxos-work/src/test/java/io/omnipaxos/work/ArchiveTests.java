@@ -12,7 +12,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.DeferredStarts;
 import io.omnipaxos.work.internal.Inspection;
@@ -188,6 +191,43 @@ class ArchiveTests {
 
 			assertThat(List.copyOf(this.shop.mails).stream().distinct())
 				.isEqualTo(ids.stream().filter((id) -> !id.equals("mail-20")).toList());
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void aBacklogKeepsMovingWhileWritesAreBlockedAndItsRowsKeepTheirArguments() throws SQLException {
+		List<String> ids = IntStream.range(0, 10).mapToObj("mail-%d"::formatted).toList();
+		sql("set default_lock_timeout 60000");
+		try (WorkCluster cluster = cluster(NONE); Connection blocker = this.database.getConnection()) {
+			DurableWork work = cluster.work(0);
+			answer(work.pause("shop.mail"));
+			answer(work.start("first", Shop::mail, "first"));
+			patiently()
+				.until(() -> cluster.look((table) -> table.archive != null && !table.archive.backlogs.isEmpty()));
+			ids.forEach((id) -> answer(work.start(id, Shop::mail, id)));
+			patiently().until(() -> cluster.look((table) -> table.works().size()) == 1);
+			blocker.setAutoCommit(false);
+			blocker.createStatement().execute("update omnipaxos_workflow set place = place");
+
+			answer(work.resume("shop.mail"));
+
+			patiently().until(() -> this.shop.mails.containsAll(ids));
+			NodeHealth health = new NodeHealth(cluster.running(0));
+			health.check();
+			patiently().atMost(Patience.LIMIT)
+				.until(() -> health.reason(cluster.state(0, WorkTable.TYPE).log()),
+						(reason) -> reason != null && reason.code() == HealthCode.WORKFLOW_TABLE_BLOCKED);
+			// Under load, the ends that wait for their rows are dropped for lack of room.
+			cluster.look((table) -> {
+				table.history().ends.dropBefore(Long.MAX_VALUE);
+				return true;
+			});
+			blocker.rollback();
+			awaitEmptyHeap(cluster);
+			assertThat(sql("select count(argument) from omnipaxos_workflow where state = 'DONE' and id like 'mail%'"))
+				.containsExactly("10");
+			patiently().until(() -> health.reason(cluster.state(0, WorkTable.TYPE).log()) == null);
 		}
 	}
 

@@ -175,6 +175,10 @@ final class WorkCluster implements AutoCloseable {
 		return this.runners.get(node).work();
 	}
 
+	OmniPaxosNode running(int node) {
+		return this.nodes.get(node);
+	}
+
 	WorkRunner runner(int node) {
 		return this.runners.get(node);
 	}

@@ -107,6 +107,10 @@ public enum HealthCode {
 	/** The replicated states take most of the heap that they may have. */
 	MEMORY_LOW(Status.UP, "%s"),
 
+	/** Workflows can't leave the heap, because their table takes no writes. */
+	WORKFLOW_TABLE_BLOCKED(Status.UP,
+			"The table omnipaxos_workflow can't be written, so no workflow leaves the heap. A lock may block it"),
+
 	/** An effect is so far behind that commands will be refused. */
 	EFFECT_BEHIND(Status.UP, "%s"),
 

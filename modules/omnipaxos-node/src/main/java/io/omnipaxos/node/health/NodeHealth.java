@@ -209,6 +209,9 @@ public final class NodeHealth {
 	}
 
 	private @Nullable HealthReason notice(ReplicatedLog<?> log) {
+		if (Participants.of(log).isTableBlocked()) {
+			return HealthCode.WORKFLOW_TABLE_BLOCKED.with();
+		}
 		if (isAwaited(log)) {
 			List<NodeId> without = peersWithout(log);
 			return HealthCode.NEW_LOG.with(without.isEmpty() ? "all members" : text(without));

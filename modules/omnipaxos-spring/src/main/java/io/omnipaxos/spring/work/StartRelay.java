@@ -217,7 +217,10 @@ final class StartRelay {
 		}
 	}
 
-	/** Removes the rows of the starts that were passed on, and then throws a failure of the others. */
+	/**
+	 * Removes the rows of the starts that were passed on, and then throws a failure of
+	 * the others.
+	 */
 	private void finish(Map<String, CompletableFuture<Boolean>> rows) {
 		try {
 			CompletableFuture.allOf(rows.values().toArray(CompletableFuture<?>[]::new))
@@ -225,12 +228,11 @@ final class StartRelay {
 				.join();
 		}
 		finally {
-			this.tables.removeStarts(
-					rows.entrySet()
-						.stream()
-						.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))
-						.map(Map.Entry::getKey)
-						.toList());
+			this.tables.removeStarts(rows.entrySet()
+				.stream()
+				.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))
+				.map(Map.Entry::getKey)
+				.toList());
 		}
 	}
 

@@ -133,6 +133,14 @@ public interface Participants {
 		return Optional.empty();
 	}
 
+	/** Takes whether this node has been unable to write that table for a while. */
+	default void tableBlocked(boolean blocked) {
+	}
+
+	default boolean isTableBlocked() {
+		return false;
+	}
+
 	/** Returns whether the application may now need a connection that the library has. */
 	default boolean areConnectionsScarce() {
 		return false;

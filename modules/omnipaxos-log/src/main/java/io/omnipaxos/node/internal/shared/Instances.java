@@ -51,6 +51,8 @@ final class Instances implements Participants, Release.Source {
 
 	private volatile Predicate<Payload> awaited = (entry) -> true;
 
+	private volatile boolean tableBlocked;
+
 	private volatile View view = new View(List.of(), System.nanoTime());
 
 	Instances(DefaultReplicatedLog<?> log, SharedTransport transport) {
@@ -220,6 +222,16 @@ final class Instances implements Participants, Release.Source {
 	@Override
 	public List<String> losses() {
 		return this.transport.roster().map(Roster::losses).orElse(List.of());
+	}
+
+	@Override
+	public void tableBlocked(boolean blocked) {
+		this.tableBlocked = blocked;
+	}
+
+	@Override
+	public boolean isTableBlocked() {
+		return this.tableBlocked;
 	}
 
 	private record View(List<Instance> rows, long validUntil) {
