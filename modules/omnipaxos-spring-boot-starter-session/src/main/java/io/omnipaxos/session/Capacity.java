@@ -30,6 +30,9 @@ final class Capacity {
 
 	private final long limit;
 
+	/** Whether the limit is a setting, and not the default for this heap. */
+	private final boolean explicit;
+
 	private final AtomicLong present;
 
 	private final AtomicLong refused = new AtomicLong();
@@ -38,9 +41,10 @@ final class Capacity {
 
 	private final AtomicBoolean warnedFull = new AtomicBoolean();
 
-	Capacity(Replicated<SessionTable> table, long limit) {
+	Capacity(Replicated<SessionTable> table, long limit, boolean explicit) {
 		this.table = table;
 		this.limit = limit;
+		this.explicit = explicit;
 		this.present = new AtomicLong(limit);
 	}
 
@@ -51,12 +55,14 @@ final class Capacity {
 
 	/**
 	 * Returns the limit for the next save. While the heap has no room, that is the lowest
-	 * size of the sessions since then, so a login can only replace anonymous ones.
+	 * size of the sessions since then, so a login can only replace anonymous ones. A
+	 * default stops their growth, but drops none that another instance had room for.
 	 */
 	long limitOfSave() {
 		Room room = Room.of(this.table.log());
 		long size = room.size(this.table.log().name());
-		return this.present.updateAndGet((before) -> room.refuses(size) ? Math.min(before, size) : this.limit);
+		long usual = this.explicit ? this.limit : Math.max(this.limit, size);
+		return this.present.updateAndGet((before) -> room.refuses(size) ? Math.min(before, size) : usual);
 	}
 
 	/** Returns how many saves of this instance were refused. */

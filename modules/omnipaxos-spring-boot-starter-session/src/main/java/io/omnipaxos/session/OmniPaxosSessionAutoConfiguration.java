@@ -127,7 +127,8 @@ public final class OmniPaxosSessionAutoConfiguration {
 
 		@Bean
 		Capacity omniPaxosSessionCapacity(Replicated<SessionTable> table, Settings settings) {
-			return new Capacity(table, settings.maxSizeIn(Runtime.getRuntime().maxMemory()).toBytes());
+			return new Capacity(table, settings.maxSizeIn(Runtime.getRuntime().maxMemory()).toBytes(),
+					settings.maxSize() != null);
 		}
 
 		static Set<String> sessionScoped(ConfigurableListableBeanFactory beans) {

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.TransportDecorator;
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.session.OmniPaxosSessionAutoConfiguration.Settings;
 import jakarta.servlet.http.HttpSessionAttributeListener;
 import jakarta.servlet.http.HttpSessionEvent;
@@ -30,6 +31,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.support.GenericConversionService;
 import org.springframework.security.core.session.SessionRegistry;
@@ -110,6 +112,21 @@ class OmniPaxosSessionAutoConfigurationTests {
 			ClusterSession session = sessions.createSession();
 			sessions.save(session);
 			assertThat(sessions.findById(session.getId())).isNotNull();
+		});
+	}
+
+	@Test
+	void onlyAnExplicitLimitShrinksTheStoredSessions() {
+		this.runner.run((context) -> {
+			logIn(Site.patientSessions(context), 70_000);
+			Replicated<SessionTable> table = context
+				.<Replicated<SessionTable>>getBeanProvider(
+						ResolvableType.forClassWithGenerics(Replicated.class, SessionTable.class))
+				.getObject();
+
+			await().untilAsserted(
+					() -> assertThat(new Capacity(table, 1000, false).limitOfSave()).isBetween(70_000L, 80_000L));
+			assertThat(new Capacity(table, 1000, true).limitOfSave()).isEqualTo(1000);
 		});
 	}
 
