@@ -51,18 +51,13 @@ final class FinishedWorks {
 		return this.latestLoss;
 	}
 
-	/** Returns whether the fixed limits will soon forget what a retention would keep. */
-	boolean needRetention() {
-		return this.table.lengthOfEnded > this.limits.totalOfEnded() * 0.9
-				|| (this.table.ended().size() > most() * 0.9 && hasSpareJobs());
-	}
-
 	/** Returns whether they take half of what is kept without a retention. */
 	boolean areHalfOfLimits() {
 		return this.table.lengthOfEnded > this.limits.totalOfEnded() / 2 || this.table.ended().size() > most() / 2;
 	}
 
-	private boolean hasSpareJobs() {
+	/** Returns whether jobs with generated ids would be forgotten first. */
+	boolean hasSpareJobs() {
 		if (this.jobs < 0) {
 			this.jobs = (int) this.table.ended().stream().filter(JobIds::isGenerated).count();
 		}

@@ -124,7 +124,9 @@ final class Results {
 					Failure.parse(String.valueOf(outcome.text())).reason()));
 		}
 		if (outcome.erased()) {
-			throw new WorkFailedException("The workflow '%s' is done, but its result was erased".formatted(id));
+			throw new WorkFailedException(
+					"The workflow '%s' is done, but its result was erased, on request or for lack of heap"
+						.formatted(id));
 		}
 		BeanMethod method = this.setup.methods.get(outcome.method());
 		Type exact = (method != null) ? method.exact(type) : type;

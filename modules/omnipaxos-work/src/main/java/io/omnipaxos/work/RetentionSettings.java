@@ -5,18 +5,17 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.FinishedWorks.Loss;
-import io.omnipaxos.work.Footprint.Stage;
 import io.omnipaxos.work.RoomCommand.Keep;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives the table the {@link Retention} of this node, and warns if works are forgotten
- * before their time. The node that has started last decides, except that each keeps them
- * within its own heap. Thread-safe.
+ * before their time. The node that has started last decides, but one that lacks a setting
+ * never lowers what is stored. Thread-safe.
  */
 final class RetentionSettings {
 
@@ -31,13 +30,11 @@ final class RetentionSettings {
 
 	private final Replicated<WorkTable> table;
 
-	private final Room room;
-
 	private final RareWarning warning = new RareWarning();
 
-	private volatile Duration time = Limits.DEFAULT.kept();
+	private volatile @Nullable Duration time;
 
-	private volatile int most = Limits.DEFAULT.ended();
+	private volatile @Nullable Integer most;
 
 	/** The table has had the settings of this node. */
 	private volatile boolean settled;
@@ -47,20 +44,28 @@ final class RetentionSettings {
 
 	RetentionSettings(Replicated<WorkTable> table, InstantSource clock) {
 		this.table = table;
-		this.room = Room.of(table.log());
 		this.reported = clock.millis();
 	}
 
 	void set(Duration time, int most) {
+		time(time);
+		most(most);
+	}
+
+	void time(Duration time) {
 		if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
 			throw new IllegalArgumentException(
 					"'omnipaxos.work.retention' must be from one minute to 100 years, such as 30d, and is " + time);
 		}
+		this.time = time;
+		this.settled = false;
+	}
+
+	void most(int most) {
 		if (most < FEWEST) {
 			throw new IllegalArgumentException(
 					"'omnipaxos.work.max-finished' must be at least %s, and is %s".formatted(FEWEST, most));
 		}
-		this.time = time;
 		this.most = most;
 		this.settled = false;
 	}
@@ -73,22 +78,37 @@ final class RetentionSettings {
 	}
 
 	private Optional<Retention> change(WorkTable works) {
-		Retention own = new Retention(this.time.toMillis(), this.most, this.room.steadyLimit() / 2);
-		Retention stored = works.retention;
-		boolean large = works.footprint.of(Stage.FINISHED) > own.bytes() * 0.9;
-		if (stored == null) {
-			// A retention also turns the archive on, so it waits until it matters.
-			boolean usual = this.time.equals(Limits.DEFAULT.kept()) && this.most == Limits.DEFAULT.ended();
-			this.settled = usual;
-			boolean nearFixedLimits = works.finished.needRetention() || works.percentOfLimits() >= 65;
-			return (!usual || large || nearFixedLimits) ? Optional.of(own) : Optional.empty();
+		Retention present = Retention.of(works.finished.time().toMillis(), works.finished.most());
+		if (!this.settled) {
+			Retention own = own(present);
+			if (!own.equals(present)) {
+				return Optional.of(own);
+			}
+			this.settled = true;
+			tellWhatStays(present);
 		}
-		if (!this.settled && !own.equals(stored)) {
-			return Optional.of(own);
+		// The first retention also turns the archive on, so it waits until it matters.
+		boolean needed = (works.retention != null) ? !present.equals(works.retention)
+				: works.finished.areHalfOfLimits() || works.percentOfLimits() >= 65;
+		return needed ? Optional.of(present) : Optional.empty();
+	}
+
+	private Retention own(Retention present) {
+		Duration time = this.time;
+		Integer most = this.most;
+		return Retention.of(
+				(time != null) ? time.toMillis() : Math.max(present.millis(), Limits.DEFAULT.kept().toMillis()),
+				(most != null) ? most : Math.max(present.works(), Limits.DEFAULT.ended()));
+	}
+
+	private void tellWhatStays(Retention present) {
+		String message = "This instance has no '{}', so the cluster keeps its stored value of {}. Set it to lower that";
+		if (this.time == null && present.millis() > Limits.DEFAULT.kept().toMillis()) {
+			logger.info(message, "omnipaxos.work.retention", Texts.of(Duration.ofMillis(present.millis())));
 		}
-		this.settled = true;
-		return (large && stored.bytes() > own.bytes())
-				? Optional.of(new Retention(stored.millis(), stored.works(), own.bytes())) : Optional.empty();
+		if (this.most == null && present.works() > Limits.DEFAULT.ended()) {
+			logger.info(message, "omnipaxos.work.max-finished", present.works());
+		}
 	}
 
 	private void report(FinishedWorks finished) {
@@ -100,7 +120,7 @@ final class RetentionSettings {
 							+ " again. {}. If the shorter time is enough, set it as 'omnipaxos.work.retention'",
 					Texts.of(Duration.ofMillis(loss.age())), Texts.of(finished.time()),
 					loss.byNumber() ? "Raise 'omnipaxos.work.max-finished', which is " + finished.most()
-							: "They fill their share of the heap. Raise the heap, or return smaller results");
+							: "Their IDs alone fill the heap, so raise it");
 		}
 	}
 

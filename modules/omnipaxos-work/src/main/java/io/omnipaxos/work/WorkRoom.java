@@ -7,16 +7,17 @@ import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.state.Replicated;
 
 /** What keeps the works of a node within its heap. */
-record WorkRoom(Admission admission, Backpressure backpressure, RetentionSettings retention) {
+record WorkRoom(Admission admission, Backpressure backpressure, RetentionSettings retention, FinishedShare finished) {
 
 	static WorkRoom of(Replicated<WorkTable> table, InstantSource clock) {
 		return new WorkRoom(new Admission(Room.of(table.log())), new Backpressure(table),
-				new RetentionSettings(table, clock));
+				new RetentionSettings(table, clock), new FinishedShare(table, clock));
 	}
 
 	/** Called every second. */
 	CompletableFuture<Void> tick() {
-		return CompletableFuture.allOf(this.backpressure.tick(), this.retention.tick());
+		return CompletableFuture.allOf(this.backpressure.tick(),
+				this.retention.tick().thenCompose((kept) -> this.finished.tick()));
 	}
 
 }

@@ -100,11 +100,12 @@ public final class Room {
 	}
 
 	/**
-	 * Returns the limit regardless of the application and of other instances. Neither a
-	 * peak nor a visitor changes it, so it decides what is forgotten for good.
+	 * Returns the limit regardless of the application, of other instances and of
+	 * temporary files. No passing condition changes it, so it decides what is forgotten
+	 * for good.
 	 */
 	public long steadyLimit() {
-		return (this.limit > 0) ? this.limit : withFiles(limitIn(this.heap));
+		return (this.limit > 0) ? this.limit : limitIn(this.heap);
 	}
 
 	private long limitHere() {
