@@ -15,6 +15,8 @@ import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+
 /**
  * What a {@link WorkTable} stores about the works that have left the heap for a table of
  * the database. Its size does not depend on their number.
@@ -63,6 +65,11 @@ final class Archive {
 		if (work.state != State.WAITING) {
 			return work.isFinished();
 		}
+		if (work.position != null && table.level() >= V0_1_0 && (work.hasBegun() || work.deadline != null)) {
+			// It was retried. The timers of a work in a backlog are not set when it
+			// returns.
+			return false;
+		}
 		Gate gate = table.gates().get(work.method);
 		return !work.cancelling && work.parent == null && work.children().isEmpty()
 				&& (gate == null || !gate.queue.contains(id)) && !table.awaitingRoom.contains(id)
@@ -102,24 +109,41 @@ final class Archive {
 	void added(WorkTable table, String id, Work work, Applied at) {
 		this.free.remove(id);
 		Backlog backlog = this.backlogs.get(work.method);
-		// A parent can't end before its child, so a child must not wait for other
-		// parents.
-		if (backlog != null && work.parent == null) {
+		if (work.parent != null && !keepsOrderOfKey(table, work, backlog != null)) {
+			return;
+		}
+		if (backlog != null) {
 			backlog.append(id, work, at.index());
 		}
-		else if (work.parent == null) {
+		else {
 			queueBehindKey(table, id, at.index());
 		}
 	}
 
 	/**
-	 * A work that restarts waits behind the backlog of its key. Endless works would
+	 * A child only waits in a backlog for the order of its key. It never waits in that of
+	 * an ancestor's method, where further ancestors could fill the heap before its turn.
+	 */
+	private static boolean keepsOrderOfKey(WorkTable table, Work child, boolean methodHasBacklog) {
+		return table.level() >= V0_1_0 && table.keyLimits.digestOf(child) != null
+				&& !(methodHasBacklog && Children.isRecursive(table, child));
+	}
+
+	/**
+	 * A work that restarts waits behind the others of its key. Endless works would
 	 * otherwise keep the key's queue long, so that its backlog never moves.
 	 */
 	void restarted(WorkTable table, String id, Work work, Applied at) {
 		String key = table.keyLimits.digestOf(work);
-		if (key != null && this.backlogs.containsKey(Backlog.name(work.method, key))) {
+		if (key != null && (table.level() >= V0_1_0 || this.backlogs.containsKey(Backlog.name(work.method, key)))) {
 			added(table, id, work, at);
+		}
+	}
+
+	/** A work that has failed has given up its place, too. */
+	void retried(WorkTable table, String id, Work work, Applied at) {
+		if (table.level() >= V0_1_0) {
+			restarted(table, id, work, at);
 		}
 	}
 

@@ -2,7 +2,9 @@ package io.omnipaxos.work;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Step.Kind;
@@ -26,6 +28,12 @@ final class Children {
 		Parent link = child.parent;
 		Work parent = (link != null) ? table.works().get(link.id()) : null;
 		return (link != null && parent != null && parent.key.equals(link.key())) ? parent : null;
+	}
+
+	/** Returns whether a work has an ancestor of its own method. */
+	static boolean isRecursive(WorkTable table, Work child) {
+		return Stream.iterate(parent(table, child), Objects::nonNull, (above) -> parent(table, above))
+			.anyMatch((above) -> above.method.equals(child.method));
 	}
 
 	/**

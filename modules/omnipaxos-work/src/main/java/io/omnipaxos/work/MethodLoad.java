@@ -1,7 +1,9 @@
 package io.omnipaxos.work;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 import io.omnipaxos.work.WorkStatus.State;
 
@@ -38,10 +40,17 @@ final class MethodLoad {
 	/** Works that wait for anything else, or have failed. */
 	private long idleBytes;
 
+	/** The names of its backlogs that have children, whose parents wait in the heap. */
+	private final Set<String> awaited = new HashSet<>();
+
 	/** Counts all works, by the names of their methods. For the thread of a query. */
 	static Map<String, MethodLoad> of(WorkTable table, long now, Shares shares) {
 		Map<String, MethodLoad> loads = new HashMap<>();
 		table.works().forEach((id, work) -> {
+			if (work.position != null && work.parent != null) {
+				loads.computeIfAbsent(rootOf(table, work).method, (first) -> new MethodLoad()).addQueued(work);
+				loads.computeIfAbsent(work.method, (first) -> new MethodLoad()).awaited.add(Backlog.nameOf(work));
+			}
 			if (work.hasEnded() || work.position != null) {
 				return;
 			}
@@ -108,6 +117,16 @@ final class MethodLoad {
 			return 0;
 		}
 		return Math.max(0, (level >= NEARLY_FULL) ? FEW - this.active : shares.works() - this.queued);
+	}
+
+	/**
+	 * The same for one of its backlogs. One with children keeps moving, because their
+	 * parents may be what holds it back. Only a key's queue has a limit of its own.
+	 */
+	int roomFor(String backlog, Shares shares, int level) {
+		boolean moves = this.awaited.contains(backlog)
+				&& (Backlog.keyOf(backlog) != null || !isHeldBack(shares, level));
+		return Math.max(roomForStarts(shares, level), moves ? FEW - this.active : 0);
 	}
 
 	/** The same for works whose timers are due. They go before the backlog. */

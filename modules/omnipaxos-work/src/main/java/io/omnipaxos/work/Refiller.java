@@ -54,7 +54,7 @@ final class Refiller {
 		}
 		for (String backlog : plan.backlogs()) {
 			String method = Backlog.methodOf(backlog);
-			int most = plan.load(method).roomForStarts(shares, level);
+			int most = plan.load(method).roomFor(backlog, shares, level);
 			busy |= most > 0 && admit(backlog, most, shares);
 			if (plan.load(method).isHeldBack(shares, level) && this.warning.isDue()) {
 				logger

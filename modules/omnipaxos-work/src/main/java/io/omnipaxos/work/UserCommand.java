@@ -204,6 +204,9 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			work.steps.replaceAll((name, step) -> (step.kind() == Kind.RUN && step.phase() == Phase.WAITING)
 					? step.due(now) : step.unordered());
 			work.outcome = null;
+			if (work.state == State.FAILED && table.archive != null) {
+				table.archive.retried(table, this.id, work, at);
+			}
 			table.schedule(this.id, work, at);
 			table.run(this.id, work, at);
 			return null;

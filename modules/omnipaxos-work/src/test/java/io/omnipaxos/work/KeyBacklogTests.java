@@ -59,7 +59,7 @@ class KeyBacklogTests {
 			assertThat(cluster.status("ann-250").reason()).endsWith("because its key has a backlog");
 			assertThat(answer(((Inspection.Source) work).inspection().methods()))
 				.extracting(MethodRow::method, MethodRow::queued)
-				.containsExactly(tuple("book", ids.size()));
+				.contains(tuple("book", ids.size()));
 
 			answer(work.cancel("ann-250"));
 			cluster.await("ann-250", State.CANCELLED);
@@ -94,6 +94,40 @@ class KeyBacklogTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aChildAndARetriedWorkflowQueueBehindIt(boolean behindBacklogOfMethod) {
+		List<String> ids = IntStream.range(0, KeyLimits.LONG_QUEUE + IN_TABLE).mapToObj("ann-%d"::formatted).toList();
+		try (WorkCluster cluster = new WorkCluster(database(), SMALL, this.ledger)) {
+			DurableWork work = cluster.work(0);
+			this.ledger.closed = true;
+			answer(work.start("failed", Ledger::book, new Booking("Ann", "")));
+			cluster.await("failed", State.FAILED);
+			this.ledger.closed = false;
+			if (behindBacklogOfMethod) {
+				answer(work.pause("book"));
+			}
+			answer(work.start("first", Ledger::book, new Booking("Ann", "x".repeat(200_000))));
+			patiently().until(() -> cluster
+				.look((table) -> table.archive != null && table.archive.backlogs.isEmpty() != behindBacklogOfMethod));
+			ids.stream()
+				.map((id) -> work.start(id, Ledger::book, new Booking("Ann", "")))
+				.toList()
+				.forEach(WorkCluster::answer);
+			patiently().until(() -> stored(cluster) == (behindBacklogOfMethod ? ids.size() : IN_TABLE));
+
+			answer(work.start("transfer", Ledger::transfer, "Ann"));
+			cluster.await("transfer/booking", State.WAITING);
+			answer(work.retry("failed"));
+			answer(work.resume("book"));
+			answer(work.answer("first", "approval", "yes"));
+
+			patiently().until(() -> this.ledger.booked.size() == ids.size() + 2);
+			assertThat(this.ledger.booked).containsExactlyElementsOf(
+					Stream.concat(ids.stream(), Stream.of("transfer/booking", "failed")).toList());
+		}
+	}
+
 	private static int stored(WorkCluster cluster) {
 		return cluster.look((table) -> (table.archive != null) ? table.archive.waiting() : 0);
 	}
@@ -114,8 +148,18 @@ class KeyBacklogTests {
 
 		final Queue<String> booked = new ConcurrentLinkedQueue<>();
 
+		volatile boolean closed;
+
+		@Durable(name = "transfer")
+		void transfer(String customer, Steps steps) {
+			steps.call("booking", Ledger::book, new Booking(customer, ""), Void.class);
+		}
+
 		@Durable(name = "book", perKey = 1, key = "customer")
 		void book(Booking booking, Steps steps) {
+			if (this.closed) {
+				throw new IllegalStateException("The ledger is closed");
+			}
 			if (steps.id().equals("first")) {
 				steps.await("approval", String.class);
 			}

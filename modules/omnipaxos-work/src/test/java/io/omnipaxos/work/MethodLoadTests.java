@@ -5,7 +5,11 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 
+import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.work.ArchiveCommand.OpenBacklog;
+import io.omnipaxos.work.ArchiveCommand.UseTable;
 import io.omnipaxos.work.RunCommand.Call;
 import io.omnipaxos.work.RunCommand.End;
 import io.omnipaxos.work.RunCommand.Pause;
@@ -14,6 +18,7 @@ import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.WorkerCommand.LimitKeys;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +61,39 @@ class MethodLoadTests {
 
 		assertThat(room(89)).isEqualTo(50);
 		assertThat(room(90)).isZero();
+	}
+
+	@Test
+	void aChildInABacklogHoldsBackFurtherParentsButNotThatBacklog() {
+		callKeyed("part", Release.V0_1_0);
+
+		assertThat(this.table.work("a/step").position).isNotNull();
+		assertThat(room(0)).isZero();
+		assertThat(Objects.requireNonNull(MethodLoad.of(this.table, 0, SHARES).get("part")).roomFor("part", SHARES, 95))
+			.isPositive();
+	}
+
+	@Test
+	void aChildPassesTheBacklogOfItsParentsMethod() {
+		callKeyed("order", Release.V0_1_0);
+
+		assertThat(this.table.work("a/step").state).isEqualTo(State.RUNNING);
+	}
+
+	@Test
+	void aChildPassesEveryBacklogWhileThePreviousReleaseMayApplyTheLog() {
+		callKeyed("part", FormatLevel.FIRST);
+
+		assertThat(this.table.work("a/step").state).isEqualTo(State.RUNNING);
+	}
+
+	private void callKeyed(String method, int formatLevel) {
+		this.table.formatLevel = formatLevel;
+		apply(new UseTable());
+		apply(new LimitKeys(method, "", 1));
+		apply(new OpenBacklog(method));
+		apply(new Call(waiting(Step.waiting(Kind.CHILD, "", null)), "a/step", method, "2"));
+		apply(new Pause("a", 1, false, false));
 	}
 
 	private static Store waiting(Step step) {
