@@ -75,7 +75,7 @@ final class Upkeep {
 		tasks.add(throttle());
 		tasks.add(this.reprieves.update());
 		tasks.add(this.setup.format().tick());
-		tasks.add(this.setup.room().tick());
+		tasks.add(this.setup.room().tick(this.setup.lookups().hasTable));
 		tasks.add(this.setup.lookups().tick());
 		this.setup.timetables.values().forEach((timetable) -> tasks.add(timetable.startDue(this.table, this.worker)));
 		this.setup.runs.values()

@@ -14,10 +14,13 @@ record WorkRoom(Admission admission, Backpressure backpressure, RetentionSetting
 				new RetentionSettings(table, clock), new FinishedShare(table, clock));
 	}
 
-	/** Called every second. */
-	CompletableFuture<Void> tick() {
-		return CompletableFuture.allOf(this.backpressure.tick(),
-				this.retention.tick().thenCompose((kept) -> this.finished.tick()));
+	/**
+	 * Called every second.
+	 * @param hasTable whether finished works can leave for the database
+	 */
+	CompletableFuture<Void> tick(boolean hasTable) {
+		return CompletableFuture.allOf(this.backpressure.tick(), this.retention.tick()
+			.thenCompose((kept) -> hasTable ? CompletableFuture.allOf() : this.finished.tick()));
 	}
 
 }

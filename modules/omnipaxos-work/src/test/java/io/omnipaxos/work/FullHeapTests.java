@@ -104,7 +104,8 @@ class FullHeapTests {
 		echo("order", LARGE);
 
 		IntStream.range(0, 2500)
-			.mapToObj((number) -> this.work.enqueue("methods.echo", "").thenCompose((id) -> this.work.result(id, String.class)))
+			.mapToObj((number) -> this.work.enqueue("methods.echo", "")
+				.thenCompose((id) -> this.work.result(id, String.class)))
 			.forEach(WorkCluster::answer);
 
 		patiently().until(() -> this.cluster.look((table) -> table.footprint.total()) < ROOM / 2);
