@@ -47,11 +47,6 @@ final class RetentionSettings {
 		this.reported = clock.millis();
 	}
 
-	void set(Duration time, int most) {
-		time(time);
-		most(most);
-	}
-
 	void time(Duration time) {
 		if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
 			throw new IllegalArgumentException(

@@ -255,7 +255,26 @@ public final class WorkRunner {
 	 * 100
 	 */
 	public void retention(Duration time, int maxFinished) {
-		this.setup.room().retention().set(time, maxFinished);
+		retention(time);
+		maxFinished(maxFinished);
+	}
+
+	/**
+	 * Sets only {@linkplain #retention(Duration, int) that time}. A node without one
+	 * keeps what the cluster has stored, if that is longer than the default.
+	 * @throws IllegalArgumentException if it is below a minute
+	 */
+	public void retention(Duration time) {
+		this.setup.room().retention().time(time);
+	}
+
+	/**
+	 * Sets only {@linkplain #retention(Duration, int) that number}. A node without one
+	 * keeps what the cluster has stored, if that is higher than the default.
+	 * @throws IllegalArgumentException if it is below 100
+	 */
+	public void maxFinished(int number) {
+		this.setup.room().retention().most(number);
 	}
 
 	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */

@@ -63,7 +63,7 @@ public final class OmniPaxosWorkAutoConfiguration {
 		runner.runWorkflows(queues.run());
 		runner.concurrency(queues.concurrency());
 		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
-		runner.retention(kept.retention(), kept.maxFinished());
+		kept.applyTo(runner, environment);
 		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));
 		if (beans.containsBean(MAPPER)) {
 			runner.mapper(beans.getBean(MAPPER, JsonMapper.class));
