@@ -45,13 +45,14 @@ final class FinishedShare {
 	}
 
 	CompletableFuture<Void> tick() {
-		return this.table.readLocal(this::plan)
+		return this.table.readLocal((works) -> reported(works, plan(works, this.room)))
 			.thenCompose((commands) -> CompletableFuture
 				.allOf(commands.stream().map(this.table::submit).toArray(CompletableFuture<?>[]::new)));
 	}
 
-	private List<? extends WorkCommand<?>> plan(WorkTable works) {
-		long share = this.room.limit() / 2;
+	/** Returns the commands that make room, in their order. */
+	static List<? extends WorkCommand<?>> plan(WorkTable works, Room room) {
+		long share = room.limit() / 2;
 		long total = works.footprint.of(Stage.FINISHED);
 		if (works.archive != null || total <= share) {
 			return List.of();
@@ -72,8 +73,8 @@ final class FinishedShare {
 		if (results > forResults) {
 			return eraseOldest(works, results - forResults * 9 / 10);
 		}
-		long limit = this.room.steadyLimit();
-		return (ids > limit / 2 && this.room.used() >= limit * 0.9)
+		long limit = room.steadyLimit();
+		return (ids > limit / 2 && room.used() >= limit * 0.9)
 				? forgetDownTo(works, Math.max(limit / 2, total - limit / 10)) : List.of();
 	}
 
@@ -83,7 +84,7 @@ final class FinishedShare {
 		return (characters > SHORT) ? (work.wide ? 2 : 1) * characters : 0;
 	}
 
-	private List<Erase> eraseOldest(WorkTable works, long bytes) {
+	private static List<Erase> eraseOldest(WorkTable works, long bytes) {
 		List<Erase> commands = new ArrayList<>();
 		long left = bytes;
 		for (String id : works.ended()) {
@@ -93,8 +94,12 @@ final class FinishedShare {
 				left -= saved;
 			}
 		}
-		if (this.warning.isDue()) {
-			long age = this.clock.millis() - works.work(commands.get(commands.size() - 1).id()).since;
+		return commands;
+	}
+
+	private List<? extends WorkCommand<?>> reported(WorkTable works, List<? extends WorkCommand<?>> commands) {
+		if (!commands.isEmpty() && commands.get(commands.size() - 1) instanceof Erase last && this.warning.isDue()) {
+			long age = this.clock.millis() - works.work(last.id()).since;
 			logger.warn("The results of finished workflows are dropped after {} instead of {}, because they fill their"
 					+ " share of the heap. Their IDs stay taken. Raise the heap, return smaller results, or lower"
 					+ " 'omnipaxos.work.retention'", Texts.of(Duration.ofMillis(Math.max(0, age))),

@@ -97,12 +97,12 @@ final class RetentionSettings {
 	}
 
 	private void tellWhatStays(Retention present) {
-		String message = "This instance has no '{}', so the cluster keeps its stored value of {}. Set it to lower that";
+		String message = "This instance has no '{}', so the cluster keeps its stored value of {}. Set it on every instance";
 		if (this.time == null && present.millis() > Limits.DEFAULT.kept().toMillis()) {
-			logger.info(message, "omnipaxos.work.retention", Texts.of(Duration.ofMillis(present.millis())));
+			logger.warn(message, "omnipaxos.work.retention", Texts.of(Duration.ofMillis(present.millis())));
 		}
 		if (this.most == null && present.works() > Limits.DEFAULT.ended()) {
-			logger.info(message, "omnipaxos.work.max-finished", present.works());
+			logger.warn(message, "omnipaxos.work.max-finished", present.works());
 		}
 	}
 

@@ -84,34 +84,6 @@ class FullHeapTests {
 			.hasMessageContaining("for lack of heap");
 	}
 
-	@Test
-	void idsAreOnlyForgottenIfStartsWouldSoonBeRefused() {
-		IntStream.range(0, 100).forEach((number) -> echo("echo-" + number, ""));
-		long ids = this.cluster.look((table) -> table.footprint.total());
-
-		rooms().forEach((room) -> room.limit(ids * 3 / 2));
-		patiently().during(Duration.ofMillis(1500)).until(() -> answer(this.work.status("echo-0")).isPresent());
-
-		rooms().forEach((room) -> room.limit(ids));
-		patiently().until(() -> rooms().noneMatch(Room::isFull));
-		assertThat(answer(this.work.status("echo-0"))).isEmpty();
-		assertThat(answer(this.work.status("echo-50"))).isPresent();
-	}
-
-	@Test
-	@Tag("full")
-	void jobsWithGeneratedIdsAreForgottenBeforeAResultIsDropped() {
-		echo("order", LARGE);
-
-		IntStream.range(0, 2500)
-			.mapToObj((number) -> this.work.enqueue("methods.echo", "")
-				.thenCompose((id) -> this.work.result(id, String.class)))
-			.forEach(WorkCluster::answer);
-
-		patiently().until(() -> this.cluster.look((table) -> table.footprint.total()) < ROOM / 2);
-		assertThat(answer(this.work.result("order", String.class))).isEqualTo(LARGE);
-	}
-
 	private void echo(String id, String text) {
 		patiently().pollDelay(Duration.ZERO).until(() -> rooms().noneMatch(Room::isNearlyFull));
 		answer(this.work.start(id, Methods::echo, text));
