@@ -73,24 +73,6 @@ class FullHeapTests {
 	}
 
 	@Test
-	void finishedWorkflowsLoseTheirOldestResultsAndKeepTheirIds() {
-		List<String> ids = IntStream.range(0, 120).mapToObj("echo-%d"::formatted).toList();
-
-		ids.forEach((id) -> echo(id, LARGE));
-
-		assertThat(ids).noneMatch((id) -> answer(this.work.start(id, Methods::echo, "")));
-		assertThat(answer(this.work.result("echo-119", String.class))).isEqualTo(LARGE);
-		assertThatThrownBy(() -> answer(this.work.result("echo-0", String.class)))
-			.hasMessageContaining("for lack of heap");
-	}
-
-	private void echo(String id, String text) {
-		patiently().pollDelay(Duration.ZERO).until(() -> rooms().noneMatch(Room::isNearlyFull));
-		answer(this.work.start(id, Methods::echo, text));
-		answer(this.work.result(id, String.class));
-	}
-
-	@Test
 	void aWorkflowGetsWhatItWaitsForAndFinishesAlthoughAnotherStateHasTakenAllRoom() {
 		answer(this.work.start("order", Methods::approve, ""));
 		this.cluster.await("order", "approval");
@@ -141,13 +123,15 @@ class FullHeapTests {
 	}
 
 	@Test
-	void finishedWorkflowsTakeAtMostHalfOfTheRoom() {
+	void finishedWorkflowsTakeAtMostHalfOfTheRoomAndKeepTheirIds() {
 		IntStream.range(0, 70).forEach((number) -> {
 			answer(this.work.start("echo-" + number, Methods::echo, LARGE));
 			answer(this.work.result("echo-" + number, String.class));
 		});
-		patiently().until(() -> answer(this.work.status("echo-15")).isEmpty());
-		assertThat(answer(this.work.status("echo-30"))).isPresent();
+		patiently().untilAsserted(() -> assertThatThrownBy(() -> answer(this.work.result("echo-15", String.class)))
+			.hasMessageContaining("for lack of heap"));
+		assertThat(answer(this.work.result("echo-30", String.class))).isEqualTo(LARGE);
+		assertThat(answer(this.work.start("echo-0", Methods::echo, LARGE))).isFalse();
 	}
 
 	@Test

@@ -100,9 +100,8 @@ public final class Room {
 	}
 
 	/**
-	 * Returns the limit regardless of the application, of other instances and of
-	 * temporary files. No passing condition changes it, so it decides what is forgotten
-	 * for good.
+	 * Returns the limit regardless of other instances and of temporary files. No passing
+	 * condition changes it, so it decides what is forgotten for good.
 	 */
 	public long steadyLimit() {
 		return (this.limit > 0) ? this.limit : limitIn(this.heap);
@@ -123,7 +122,7 @@ public final class Room {
 	 */
 	public boolean fitsCopyOf(String log) {
 		long most = limitIn(this.heap);
-		long room = (size(log) > most / SMALL) ? Math.min(most, steadyLimit()) : most;
+		long room = (size(log) > most / SMALL) ? Math.min(most, limitHere()) : most;
 		return used() + size(log) <= WITH_COPY * room;
 	}
 
