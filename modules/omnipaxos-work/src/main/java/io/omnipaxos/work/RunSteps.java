@@ -36,7 +36,9 @@ record RunSteps(Journal journal, Options options) implements Steps {
 		return Values.cast(step(name, type.getType(), step, step.getClass()));
 	}
 
+	/** Unlike the default, it passes on the class of the application's lambda. */
 	@Override
+	@SuppressWarnings("NullAway")
 	public void run(String name, StepAction step) {
 		StepCall<@Nullable Void> call = (key) -> {
 			step.run(key);
