@@ -96,7 +96,8 @@ enum Kind {
 
 		private static final String MEMORY_LOW = "memory-low";
 
-		private static final String FORGOTTEN = "Finished workflows are forgotten after";
+		/** Is in the warnings about dropped results, and about forgotten IDs. */
+		private static final String FORGOTTEN = "instead of 7 days";
 
 		private Signs() {
 		}

@@ -190,11 +190,16 @@ record Shop(OmniPaxosNode node, DurableWork work, WorkRunner runner, Replicated<
 		return this.work.count().join().values().stream().mapToInt(Integer::intValue).sum();
 	}
 
-	/** Returns about how many of the finished workflows are gone, the oldest first. */
+	/**
+	 * Returns about how many of the finished workflows lack their results, the oldest
+	 * first.
+	 */
 	@PostMapping("/forgotten")
 	int forgotten(int of) {
 		return IntStream.iterate(0, (number) -> number < of, (number) -> number + GROUP)
-			.filter((number) -> this.work.status("finished-" + number).join().isPresent())
+			.filter((number) -> this.work.result("finished-" + number, Object.class)
+				.handle((result, failure) -> failure == null)
+				.join())
 			.findFirst()
 			.orElse(of);
 	}
