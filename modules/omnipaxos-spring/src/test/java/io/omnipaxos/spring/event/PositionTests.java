@@ -17,6 +17,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.ProjectingApplication.Orders;
@@ -272,6 +273,8 @@ class PositionTests {
 		}
 		try (ProjectingApplication application = start(this.storage, Items.class)) {
 			awaitSeats("pen");
+			// The health of the node does not wait for a projection.
+			assertThat(((DefaultReplicatedLog<?>) application.orders()).followers().inForeground()).isEmpty();
 			this.tables.update("UPDATE omnipaxos_projection SET next_index = -1");
 
 			answer(application.orders().append(new Order("ink", 5)));
