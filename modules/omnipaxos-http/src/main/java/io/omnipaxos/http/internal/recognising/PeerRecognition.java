@@ -82,8 +82,8 @@ public final class PeerRecognition {
 				"%s has the storage %s, but had the storage %s before, which contained its promises".formatted(peer,
 						storageId, before),
 				"Stop it, and restart it with its previous storage. Check its settings 'omnipaxos.storage' and"
-						+ " 'spring.datasource'. If that storage is lost, add the node again: see docs/log/members.md,"
-						+ " 'Replacing a node'.");
+						+ " 'spring.datasource'. If that storage is lost, add the node again: see docs/log/lost-disk.md,"
+						+ " 'When a storage is lost'.");
 		if (!storageId.equals(this.turnedAway.put(peer, storageId))) {
 			logger.warn("Refused {}. {}. {}", peer, refusal.reason(), refusal.action());
 		}
