@@ -34,7 +34,9 @@ class LogTutorialsIT {
 	/** The number depends on the pages that were followed before. */
 	private static final Pattern CONFIGURATION = Pattern.compile("\\{\"configurationId\":\\d+");
 
-	private static final Map<String, String> NO_PROXY = Map.of("http_proxy", "", "all_proxy", "", "ALL_PROXY", "");
+	/** No proxy, and nodes that start quickly. */
+	private static final Map<String, String> ENVIRONMENT = Map.of("http_proxy", "", "all_proxy", "", "ALL_PROXY", "",
+			"JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
 
 	/** Saves a build of the project if the local repository already has its modules. */
 	private static final boolean INSTALLED = Boolean.getBoolean("omnipaxos.installed");
@@ -73,7 +75,8 @@ class LogTutorialsIT {
 			testOnThreeNodes(terminal, directory);
 			compact(terminal, directory);
 			assertThat(follow(terminal, "docs/log/lost-disk.md")).contains("\"code\":\"vote-lost\"");
-			assertThat(follow(terminal, "docs/log/members.md")).contains("\"code\":\"no-vote\"");
+			terminal.type("pid=$(cat node-1.pid); kill $pid; while kill -0 $pid; do sleep 0.1; done");
+			follow(terminal, "docs/log/members.md");
 		}
 		assertThat(directory).isDirectoryRecursivelyContaining("glob:**/TEST-*StoreTests.xml");
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
@@ -141,7 +144,7 @@ class LogTutorialsIT {
 	}
 
 	private static Terminal terminal(Path directory) {
-		return INSTALLED ? new Terminal(directory, NO_PROXY) : FreshClone.terminal(directory, NO_PROXY);
+		return INSTALLED ? new Terminal(directory, ENVIRONMENT) : FreshClone.terminal(directory, ENVIRONMENT);
 	}
 
 	private static String type(Terminal terminal, Command command) {

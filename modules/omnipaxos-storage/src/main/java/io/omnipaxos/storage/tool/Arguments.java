@@ -104,7 +104,8 @@ record Arguments(List<String> words, Map<String, String> options) {
 		if (typed != null && !typed.matches("[A-Za-z0-9._-]{1,64}")) {
 			throw new IllegalArgumentException(
 					("'%s' is not the name of a cluster, which has 1 to 64 letters (A-Z and a-z), digits, dots,"
-+ " underscores and hyphens. Use the one that health shows as 'cluster'").formatted(typed));
+							+ " underscores and hyphens. Use the one that health shows as 'cluster'")
+						.formatted(typed));
 		}
 		return typed;
 	}
