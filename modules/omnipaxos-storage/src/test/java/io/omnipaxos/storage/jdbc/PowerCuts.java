@@ -103,7 +103,7 @@ public final class PowerCuts extends FilePathWrapper {
 		}
 
 		@Override
-		public int write(ByteBuffer bytes, long position) throws IOException {
+		public synchronized int write(ByteBuffer bytes, long position) throws IOException {
 			byte[] block = new byte[Math.min(BLOCK, bytes.remaining())];
 			bytes.get(block);
 			this.unsynced.add(new Block(position, ByteBuffer.wrap(block)));
@@ -120,7 +120,7 @@ public final class PowerCuts extends FilePathWrapper {
 		}
 
 		@Override
-		public int read(ByteBuffer bytes, long position) throws IOException {
+		public synchronized int read(ByteBuffer bytes, long position) throws IOException {
 			return this.cache.read(bytes, position);
 		}
 
