@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the finished works of a table without an {@link Archive} within half of the
- * {@link Room}. Jobs with generated ids go first, and then the oldest results. An id that
- * a caller has chosen only goes if all starts would soon be refused otherwise.
- * Thread-safe.
+ * Makes room when the finished works of a table without an {@link Archive} take more than
+ * half of the {@link Room}. Jobs with generated ids go first, and the oldest results once
+ * the room gets short. An id that a caller has chosen only goes if all starts would soon
+ * be refused otherwise. Thread-safe.
  */
 final class FinishedShare {
 
@@ -66,6 +66,9 @@ final class FinishedShare {
 		if (works.finished.hasSpareJobs() && jobs > share / 4) {
 			// Half of the jobs go for any surplus.
 			return forgetDownTo(works, total - 1);
+		}
+		if (room.used() < room.limit() * 0.75) {
+			return List.of();
 		}
 		long ids = total - results;
 		// Callers must be able to read recent results, however many ids there are.

@@ -32,8 +32,11 @@ class FinishedShareTests {
 	}
 
 	@Test
-	void theOldestResultsGoAndAllIdsStay() {
+	void theOldestResultsGoOnceTheRoomIsShortAndAllIdsStay() {
 		List<String> ids = finishOrders(LARGE);
+
+		fitInto(1.4);
+		assertThat(this.table.work("order-0").outcome).isEqualTo(LARGE);
 
 		fitInto(1.1);
 

@@ -123,14 +123,14 @@ class FullHeapTests {
 	}
 
 	@Test
-	void finishedWorkflowsTakeAtMostHalfOfTheRoomAndKeepTheirIds() {
-		IntStream.range(0, 70).forEach((number) -> {
+	void finishedWorkflowsThatFillTheRoomLoseResultsAndKeepTheirIds() {
+		IntStream.range(0, 78).forEach((number) -> {
 			answer(this.work.start("echo-" + number, Methods::echo, LARGE));
 			answer(this.work.result("echo-" + number, String.class));
 		});
 		patiently().untilAsserted(() -> assertThatThrownBy(() -> answer(this.work.result("echo-15", String.class)))
 			.hasMessageContaining("for lack of heap"));
-		assertThat(answer(this.work.result("echo-30", String.class))).isEqualTo(LARGE);
+		assertThat(answer(this.work.result("echo-70", String.class))).isEqualTo(LARGE);
 		assertThat(answer(this.work.start("echo-0", Methods::echo, LARGE))).isFalse();
 	}
 
