@@ -83,8 +83,8 @@ final class FinishedShare {
 
 	/** Returns what an erasure would save, or zero if that is little. */
 	private static long bytesOfValues(String id, Work work) {
-		long characters = work.length - id.length();
-		return (characters > SHORT) ? (work.wide ? 2 : 1) * characters : 0;
+		long characters = (long) work.length - id.length();
+		return (characters > SHORT) ? (work.wide ? 2L : 1L) * characters : 0;
 	}
 
 	private static List<Erase> eraseOldest(WorkTable works, long bytes) {

@@ -178,8 +178,8 @@ class DeliveryTests {
 		List<Integer> scans = IntStream.range(0, 100).boxed().toList();
 
 		for (int scan : scans) {
-			work.start("repeated", Desk::scans, scans.size());
-			work.send("repeated", "scan", scan, "scan-" + scan);
+			var unusedStart = work.start("repeated", Desk::scans, scans.size());
+			var unusedSend = work.send("repeated", "scan", scan, "scan-" + scan);
 		}
 
 		assertThat(answer(work.result("repeated", String.class))).isEqualTo(scans.toString());
@@ -205,7 +205,7 @@ class DeliveryTests {
 		answer(work.start("erased", Desk::scans, 0));
 		cluster.await("erased", State.DONE);
 
-		work.erase("erased");
+		var unused = work.erase("erased");
 
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> answer(work.result("erased", String.class)))
