@@ -219,16 +219,18 @@ final class Archiver {
 	}
 
 	private boolean write(View view) {
-		boolean busy = isPrepared(view) && view.oldest() && writeRows(view);
-		this.writtenAt = System.nanoTime();
-		return busy;
+		boolean writes = isPrepared(view) && view.oldest();
+		boolean busy = attempt(() -> {
+			boolean more = writes && writeRows(view);
+			this.writtenAt = System.nanoTime();
+			return more;
+		});
+		// Last, or an end that a new writer checks would get its expired row back.
+		return (writes && attempt(() -> expire(view.retention()))) || busy;
 	}
 
 	private boolean writeRows(View view) {
-		// A foreign key of the application may refuse deletions, which must not stop the
-		// rest.
-		boolean busy = attempt(() -> expire(view.retention()));
-		busy |= writeEnds();
+		boolean busy = writeEnds();
 		if (view.needed()) {
 			this.table.submit(new UseTable()).join();
 			logger.info("From now on, workflows that have ended or wait for long leave the heap for the table {}",
