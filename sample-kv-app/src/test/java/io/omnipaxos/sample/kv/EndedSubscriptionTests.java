@@ -39,7 +39,7 @@ class EndedSubscriptionTests {
 		assertThat(health.body().at("/components/omniPaxosListeners/status").stringValue()).isEqualTo("DOWN");
 		assertThat(health.body().at("/components/omniPaxosListeners/details/logs/keyValue").toString())
 			.contains("A value must be a JSON string or number");
-		assertThat(health.body().at("/components/omniPaxos/status").stringValue()).isEqualTo("UP");
+		assertThat(health.body().at("/components/omniPaxos").toString()).contains("DOWN", "upgrade-needed");
 		KvClient.Answer read = this.client.get("kv/a");
 		assertThat(read.status()).isEqualTo(503);
 		assertThat(read.text("reason")).isEqualTo("not-applying");
