@@ -2,6 +2,7 @@ package io.omnipaxos.storage.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
@@ -69,7 +70,7 @@ final class H2Space {
 
 	/**
 	 * Returns {@code null} for a server, during H2's own backup, and if the user has set
-	 * a write delay, a longer retention time, or that no space is reused.
+	 * a write delay, a longer retention time, lazy queries, or that no space is reused.
 	 */
 	private static @Nullable MVStore storeOf(Connection connection) throws SQLException {
 		if (!connection.isWrapperFor(JdbcConnection.class)
@@ -78,6 +79,10 @@ final class H2Space {
 		}
 		MVStore store;
 		try {
+			// A lazy query registers no version. Only the retention time keeps its rows.
+			if (Arrays.stream(session.getDatabase().getSessions(false)).anyMatch(SessionLocal::isLazyQueryExecution)) {
+				return null;
+			}
 			store = session.getDatabase().getStore().getMvStore();
 		}
 		catch (DbException closed) {

@@ -61,6 +61,10 @@ final class CrashingLog implements AutoCloseable {
 		this.crash = Crash.NONE;
 	}
 
+	Connection application() {
+		return this.application;
+	}
+
 	int crashes() {
 		return this.crashes;
 	}

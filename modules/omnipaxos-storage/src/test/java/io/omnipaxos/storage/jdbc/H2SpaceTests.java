@@ -1,6 +1,10 @@
 package io.omnipaxos.storage.jdbc;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 
 import io.omnipaxos.storage.jdbc.CrashingLog.Crash;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +43,26 @@ class H2SpaceTests {
 			append(log, 100);
 
 			assertThat(log.fileSize()).isGreaterThan(100 * 4096);
+		}
+	}
+
+	@Test
+	void aLazyQueryOfTheApplicationStillFindsTheRowsThatWereReplaced() throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, ";CACHE_SIZE=1024");
+				Connection reader = DriverManager.getConnection(log.application().getMetaData().getURL());
+				Statement query = reader.createStatement()) {
+			Sql.change(log.application(), "insert into orders select x, repeat('a', 1000) from system_range(1, 2000)");
+			query.execute("set lazy_query_execution true");
+			ResultSet rows = query.executeQuery("select note from orders");
+			assertThat(rows.next()).isTrue();
+
+			Sql.change(log.application(), "update orders set note = repeat('b', 1000)");
+			append(log, 130);
+
+			for (int row = 1; row < 2000; row++) {
+				assertThat(rows.next()).isTrue();
+				assertThat(rows.getString(1)).startsWith("a");
+			}
 		}
 	}
 
