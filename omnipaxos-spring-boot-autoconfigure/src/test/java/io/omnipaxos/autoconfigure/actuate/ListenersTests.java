@@ -1,13 +1,18 @@
 package io.omnipaxos.autoconfigure.actuate;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.concurrent.locks.LockSupport;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.test.internal.Patience;
@@ -15,8 +20,11 @@ import io.omnipaxos.test.internal.Timings;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -68,6 +76,33 @@ class ListenersTests {
 			subscription.close();
 			assertThat(health(listeners).getStatus()).isEqualTo(Status.UP);
 			assertThat(context.getBean(MeterRegistry.class).find("omnipaxos.subscription.lag").gauges()).isEmpty();
+		});
+	}
+
+	@Test
+	void healthWaitsForTheListenerOfARunnerButNotForThatOfAVisitor(@TempDir Path directory) {
+		LogListener<String> slow = (entry) -> LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+		ApplicationContextRunner onDisk = this.application
+			.withConfiguration(AutoConfigurations.of(OmniPaxosFileStorageAutoConfiguration.class))
+			.withPropertyValues("omnipaxos.storage.type=file", "omnipaxos.storage.file.path=" + directory);
+		onDisk.run((context) -> assertThat(context.getBean(Words.class).log.appendAll(Collections.nCopies(10_000, "a")))
+			.succeedsWithin(Patience.LIMIT));
+		onDisk.run((context) -> {
+			ReplicatedLog<String> log = context.getBean(Words.class).log;
+			HealthIndicator node = context.getBean(OmniPaxosHealthIndicator.class);
+			Awaitility.await().until(() -> health(node).getStatus().equals(Status.UP));
+
+			Subscription ofRunner = log.follow(0, slow, FollowOptions.DEFAULT.named("store"));
+			AvailabilityChangeEvent.publish(context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+			assertThat(health(node).getStatus()).isEqualTo(Status.DOWN);
+			assertThat(health(node).getDetails()).asString().contains("The listener store has replayed");
+
+			ofRunner.close();
+			Awaitility.await().until(() -> health(node).getStatus().equals(Status.UP));
+			Subscription ofVisitor = log.follow(0, slow);
+			AvailabilityChangeEvent.publish(context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+			assertThat(health(node).getStatus()).isEqualTo(Status.UP);
+			ofVisitor.close();
 		});
 	}
 

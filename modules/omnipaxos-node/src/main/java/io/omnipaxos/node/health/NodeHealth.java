@@ -76,6 +76,14 @@ public final class NodeHealth {
 		this.states.putIfAbsent(state.log().name(), state);
 	}
 
+	/**
+	 * Also waits for the replay of the listeners that were added after the first check.
+	 * Call it once, when the application has finished its start.
+	 */
+	public void includeNewListeners() {
+		this.replays.values().forEach(ReplayCheck::includeNewListeners);
+	}
+
 	/** Returns how often {@link #check()} is to be called: once per heartbeat round. */
 	public Duration checkInterval() {
 		return this.tolerance.dividedBy(CHECKS_PER_TOLERANCE);

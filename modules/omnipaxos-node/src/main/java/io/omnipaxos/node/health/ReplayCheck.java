@@ -46,14 +46,20 @@ final class ReplayCheck {
 	private long goalSetAt;
 
 	/**
-	 * Whether the wait for the listeners is over. It is not repeated, because a listener
-	 * may be slow by design, or may itself wait for the node to be up.
+	 * Whether the wait for the listeners is over. It is not repeated after the start of
+	 * the application, because a listener may be slow by design, or may itself wait for
+	 * the node to be up.
 	 */
 	private boolean replayed;
 
 	ReplayCheck(Duration tolerance, LongSupplier clock) {
 		this.tolerance = tolerance;
 		this.clock = clock;
+	}
+
+	/** The goal and the end of the wait stay as they are. */
+	synchronized void includeNewListeners() {
+		this.replayed = false;
 	}
 
 	/** Returns the problem of a state, or {@code null}. */
