@@ -15,7 +15,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-@SpringBootTest(properties = "omnipaxos.storage.snapshot-every=10")
+@SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10" })
 class CompactionTests {
 
 	private final Map<String, KeyValue> latest = new HashMap<>();

@@ -2,7 +2,7 @@ package com.example.kv;
 
 import java.nio.file.Path;
 
-import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +11,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Runs the store with the settings of the README, except that it is the only node. */
 class ReadmeTests {
@@ -27,7 +28,9 @@ class ReadmeTests {
 			Store store = node.getBean(Store.class);
 			assertThat(store.get("a").join().getBody()).isEqualTo(new KeyValue("a", 1));
 			assertThat(store.get("b").join().getStatusCode().value()).isEqualTo(404);
-			node.getBean(OmniPaxosNode.class).logs().forEach((log) -> log.trim().join());
+			ReplicatedLog<?> log = node.getBean(ReplicatedLog.class);
+			// Only what is durably decided can be trimmed.
+			await().until(() -> log.trim().thenApply((done) -> log.indexes().compacted() > 0).join());
 		}
 		try (ConfigurableApplicationContext node = start()) {
 			assertThat(node.getBean(Store.class).get("a")).failsWithin(Patience.LIMIT)
