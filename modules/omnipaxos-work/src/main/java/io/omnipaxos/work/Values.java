@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.objects.internal.json.Flaw;
+import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import io.omnipaxos.work.DroppedComponents.Component;
 import io.omnipaxos.work.StoredJson.Mapper;
@@ -50,7 +52,14 @@ final class Values {
 
 	private final @Nullable Codecs own;
 
+	private final FormatLevel level;
+
 	Values(@Nullable JsonMapper mapper) {
+		this(mapper, new FormatLevel());
+	}
+
+	Values(@Nullable JsonMapper mapper, FormatLevel level) {
+		this.level = level;
 		this.own = (mapper != null) ? new Codecs((sorted) -> JsonCodec.inOrder(mapper, sorted)) : null;
 	}
 
@@ -150,13 +159,39 @@ final class Values {
 			if (codecs(type) != STANDARD) {
 				throw ex;
 			}
-			return new StoredJson(Mapper.THOROUGH, false, THOROUGH.write(type, value, sorted)).text();
+			String json = writeThoroughly(type, value, sorted);
+			if (this.level.staysBelow(Release.V0_1_0)) {
+				throw new IllegalArgumentException(
+						"Only the format level %s can store this value. Set '%s=%s' once you need no rollback. %s"
+							.formatted(Release.V0_1_0, FormatLevel.PROPERTY, Release.V0_1_0, ex.getMessage()),
+						ex);
+			}
+			return json;
+		}
+	}
+
+	private static String writeThoroughly(Type type, Object value, boolean sorted) {
+		return new StoredJson(Mapper.THOROUGH, false, THOROUGH.write(type, value, sorted)).text();
+	}
+
+	/**
+	 * The check of the default mapper proves nothing about a final field. Its initializer
+	 * may give the same time or user here and now, and another one in the job.
+	 */
+	private static String writeWithFinalFields(Type type, Object value, boolean sorted) {
+		String plain = STANDARD.write(type, value, sorted);
+		try {
+			return STANDARD.of(type).skipsFinalFields() ? writeThoroughly(type, value, sorted) : plain;
+		}
+		catch (IllegalArgumentException ex) {
+			// Jackson can't read the field, so the constructor has to compute it.
+			return plain;
 		}
 	}
 
 	private String writeUsually(Type type, Object value, boolean sorted) {
 		try {
-			return STANDARD.write(type, value, sorted);
+			return writeWithFinalFields(type, value, sorted);
 		}
 		catch (IllegalArgumentException ex) {
 			if (this.own == null) {

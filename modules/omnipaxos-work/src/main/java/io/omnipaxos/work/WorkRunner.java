@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
@@ -84,6 +85,7 @@ public final class WorkRunner {
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
 		this.setup.rate = new CallRate(table, this.setup.threads.callbacks());
 		this.setup.format = new FormatUpgrade(table);
+		this.setup.values = new Values(null, FormatLevel.of(table.log()));
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();
@@ -187,7 +189,7 @@ public final class WorkRunner {
 	 * {@link #add}. It must be the same on every node.
 	 */
 	public void mapper(JsonMapper mapper) {
-		this.setup.values = new Values(mapper);
+		this.setup.values = new Values(mapper, FormatLevel.of(this.table.log()));
 	}
 
 	/**

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
@@ -182,6 +183,40 @@ class ValuesTests {
 	}
 
 	@Test
+	void aFinalFieldIsKeptAlthoughItsInitializerWouldGiveThePublisherTheSameValue() {
+		Type list = new TypeReference<List<Audited>>() {
+		}.getType();
+		Audited.USER.set("ada");
+		String one = Values.DEFAULT.write(Audited.class, new Audited());
+		String several = Values.DEFAULT.write(list, List.of(new Audited()));
+		Audited.USER.remove();
+
+		assertThat(Values.DEFAULT.read(Audited.class, one)).extracting("user").isEqualTo("ada");
+		assertThat((List<?>) Values.DEFAULT.read(list, several)).extracting("user").containsExactly("ada");
+	}
+
+	@Test
+	void belowLevelEightOnlyWhatThePreviousReleaseWouldChangeIsRefused() {
+		FormatLevel level = new FormatLevel();
+		Values values = new Values(null, level);
+		Stamped stamped = new Stamped("17", TimeUnit.DAYS);
+		level.update(FormatLevel.FIRST, false, FormatLevel.NEWEST);
+
+		assertThatIllegalArgumentException().isThrownBy(() -> values.write(Stamped.class, stamped))
+			.withMessageContainingAll(FormatLevel.PROPERTY + "=8", "event");
+		assertThat(values.write(Due.class, new Due(Timestamp.from(Instant.EPOCH), null))).isNotNull();
+		assertThat(values.write(Total.class, new Total(5))).isNotNull();
+
+		level.update(FormatLevel.NEWEST, false, FormatLevel.NEWEST);
+		assertThat(values.write(Stamped.class, stamped)).contains(stamped.getEvent().toString());
+	}
+
+	@Test
+	void aFinalFieldThatJacksonCannotReadIsLeftToTheConstructor() {
+		assertThat(again(Priced.class, new Priced(5))).extracting("price").isEqualTo(new Euros(5));
+	}
+
+	@Test
 	void theDefaultMapperOfThePreviousReleaseReadsThem() {
 		String stamped = Values.DEFAULT.write(Stamped.class, new Stamped("17", TimeUnit.DAYS));
 		String due = Values.DEFAULT.write(Due.class,
@@ -234,6 +269,32 @@ class ValuesTests {
 
 		public UUID getEvent() {
 			return this.event;
+		}
+
+	}
+
+	public static class Audited {
+
+		static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> "nobody");
+
+		private final String user = USER.get();
+
+		public String getUser() {
+			return this.user;
+		}
+
+	}
+
+	public static class Priced {
+
+		public final int cents;
+
+		public final Money price;
+
+		@JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+		public Priced(int cents) {
+			this.cents = cents;
+			this.price = new Euros(cents);
 		}
 
 	}

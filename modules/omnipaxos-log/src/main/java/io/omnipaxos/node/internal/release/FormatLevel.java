@@ -41,6 +41,9 @@ public final class FormatLevel {
 	/** Empty until the log that stores the level has been read. */
 	private volatile OptionalInt stored = OptionalInt.of(FIRST);
 
+	/** The level that the cluster has or is about to get, as far as that is known. */
+	private volatile int expected = NEWEST;
+
 	private volatile boolean hasStore;
 
 	private String reported = "";
@@ -85,6 +88,14 @@ public final class FormatLevel {
 	}
 
 	/**
+	 * Returns whether the cluster is known to stay below a level for now. A refusal uses
+	 * this, so that it does not hit a node that is starting, or a new cluster.
+	 */
+	public boolean staysBelow(int level) {
+		return this.expected < level;
+	}
+
+	/**
 	 * Records the stored level, and returns the level that the cluster should have now.
 	 * @param level what the log stores
 	 * @param wasUnused whether the log had no sign of earlier use when this node started
@@ -94,10 +105,12 @@ public final class FormatLevel {
 		int present = Math.max(level, this.stored.orElse(FIRST));
 		int wanted = Math.max(OLDEST, this.requested.orElse((wasUnused && !this.preceded) ? NEWEST : OLDEST));
 		this.stored = OptionalInt.of(present);
+		int next = Math.max(present, Math.min(wanted, lowestRelease));
 		if (present >= wanted || this.preceded) {
+			this.expected = next;
 			report();
 		}
-		return Math.max(present, Math.min(wanted, lowestRelease));
+		return next;
 	}
 
 	private void report() {

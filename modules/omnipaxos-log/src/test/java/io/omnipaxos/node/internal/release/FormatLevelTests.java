@@ -53,6 +53,17 @@ class FormatLevelTests {
 	}
 
 	@Test
+	void neitherAStartingNodeNorANewClusterIsKnownToStayBelowALevel() {
+		assertThat(this.level.staysBelow(NEWEST)).isFalse();
+		this.level.update(OLDEST, true, Release.PREVIOUS);
+		assertThat(this.level.staysBelow(NEWEST)).isFalse();
+
+		this.level.markAsExisting();
+		this.level.update(OLDEST, true, Release.CURRENT);
+		assertThat(this.level.staysBelow(NEWEST)).isTrue();
+	}
+
+	@Test
 	void theLevelNeverFalls() {
 		this.level.request(OLDEST);
 

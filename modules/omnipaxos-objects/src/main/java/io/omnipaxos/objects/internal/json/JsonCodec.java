@@ -157,6 +157,11 @@ public final class JsonCodec<T> {
 		return this.survey.flaws();
 	}
 
+	/** Returns whether values may have final fields that keep their initial values. */
+	public boolean skipsFinalFields() {
+		return this.survey.skipsFinalFields();
+	}
+
 	/**
 	 * Writes a value.
 	 * @throws IllegalArgumentException if the value can't be written or would not be

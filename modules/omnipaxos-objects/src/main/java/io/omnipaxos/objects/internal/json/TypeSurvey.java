@@ -1,5 +1,6 @@
 package io.omnipaxos.objects.internal.json;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -94,6 +95,8 @@ final class TypeSurvey {
 
 	private boolean enums;
 
+	private boolean skipsFinalFields;
+
 	private TypeSurvey(JsonMapper mapper) {
 		this.mapper = mapper;
 		this.writing = mapper._serializationContext();
@@ -115,6 +118,10 @@ final class TypeSurvey {
 	/** Returns whether values may contain enum constants. */
 	boolean hasEnums() {
 		return this.enums;
+	}
+
+	boolean skipsFinalFields() {
+		return this.skipsFinalFields;
 	}
 
 	List<Flaw> flaws() {
@@ -339,18 +346,19 @@ final class TypeSurvey {
 
 	/** A field that is not restored may contain data that are computed again, or lost. */
 	private void lookAtState(JavaType type, Set<String> restored, boolean empty, String path) {
-		List<String> lost = new ArrayList<>();
+		List<Field> lost = new ArrayList<>();
 		for (Class<?> part = type.getRawClass(); part != null
 				&& !Likeness.isOfTheJdk(part); part = part.getSuperclass()) {
 			Arrays.stream(part.getDeclaredFields())
 				.filter(Likeness::isState)
 				.filter((field) -> !restored.contains(field.getName()))
-				.forEach((field) -> lost.add(field.getName()));
+				.forEach(lost::add);
 		}
 		this.open |= !lost.isEmpty();
+		this.skipsFinalFields |= lost.stream().anyMatch((field) -> Modifier.isFinal(field.getModifiers()));
 		if (empty && !lost.isEmpty()) {
 			flaw(path, "is not written, because %s has no getters and setters for %s. Make it a record"
-				.formatted(simpleName(type), lost));
+				.formatted(simpleName(type), lost.stream().map(Field::getName).toList()));
 		}
 	}
 
