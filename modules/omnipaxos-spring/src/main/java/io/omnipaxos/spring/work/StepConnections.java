@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.work;
 
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -15,6 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * The connections of the transactional steps whose code runs, so that one can be taken
@@ -75,11 +78,41 @@ final class StepConnections {
 			if (this.ended) {
 				return false;
 			}
+			if (this.connection.isClosed()) {
+				// The pool has already taken it back, because it was broken.
+				return true;
+			}
+			Connection physical = this.connection.unwrap(Connection.class);
+			cancelStatement(physical);
 			this.connection.abort(Runnable::run);
 			// HikariCP is optional, and can't evict a connection that a tracer has
 			// wrapped.
-			return this.connection.getClass().getName().startsWith("com.zaxxer.hikari.")
-					&& Hikari.evict(this.pool, this.connection);
+			if (this.connection.getClass().getName().startsWith("com.zaxxer.hikari.")
+					&& Hikari.evict(this.pool, this.connection)) {
+				return true;
+			}
+			// H2 ignores an abort, and the job must not share its connection with others.
+			if (!physical.isClosed()) {
+				return false;
+			}
+			JdbcUtils.closeConnection(this.connection);
+			return true;
+		}
+
+		/**
+		 * PostgreSQL only notices a closed connection after the statement, which keeps
+		 * its locks until then.
+		 */
+		private static void cancelStatement(Connection physical) {
+			Method cancel = ClassUtils.getMethodIfAvailable(physical.getClass(), "cancelQuery");
+			try {
+				if (cancel != null) {
+					cancel.invoke(physical);
+				}
+			}
+			catch (ReflectiveOperationException ex) {
+				logger.warn("The statement of a job that hangs can't be cancelled", ex);
+			}
 		}
 
 	}
