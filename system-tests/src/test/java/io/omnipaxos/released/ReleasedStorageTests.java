@@ -15,6 +15,8 @@ import io.omnipaxos.test.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -113,21 +115,24 @@ class ReleasedStorageTests {
 	/**
 	 * The data are jobs, queues, and workflows that have left the heap for their table.
 	 */
-	@Test
-	void whatTheSeventhReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-7.zip", "released/written-7.jar", "seventh.WrittenSeven"))
-			.filteredOn((line) -> line.endsWith(": jobs, queues and workflows, all as they were"))
-			.extracting((line) -> line.substring(0, line.indexOf(':')))
-			.containsExactly("database", "backup", "directory");
+	@ParameterizedTest
+	@ValueSource(strings = { "database", "backup", "directory" })
+	void whatTheSeventhReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
+		assertThat(run("released/kept-7.zip", classPath("released/written-7.jar"), "seventh.WrittenSeven", place))
+			.contains(place + ": jobs, queues and workflows, all as they were");
 	}
 
 	private List<String> open(String storages, String jar, String program, String... starters) throws Exception {
+		return run(storages, classPath(jar, starters), program, this.directory.toString());
+	}
+
+	private List<String> run(String storages, String classPath, String program, String place) throws Exception {
 		unpack(storages);
 		Path output = this.directory.resolve("output");
 
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + FreePorts.take(),
-				"-cp", classPath(jar, starters), program, "open", this.directory.toString())
+				"-cp", classPath, program, "open", place)
 			.directory(this.directory.toFile())
 			.redirectErrorStream(true)
 			.redirectOutput(output.toFile())
