@@ -29,7 +29,7 @@ public final class FormatLevel {
 
 	/** What the newest level brings, for the application log. */
 	private static final String BENEFITS = "lets a cancellation end a job that no instance can run,"
-			+ " and lets children and retried workflows keep the order of their key";
+			+ " stores more kinds of events, and lets children and retried workflows keep the order of their key";
 
 	private static final Logger logger = LoggerFactory.getLogger(FormatLevel.class);
 
