@@ -48,6 +48,8 @@ final class SpringTransactions implements WorkTransactions, ConnectionPool.Sourc
 	/** As long as HikariCP lets a thread wait for a connection. */
 	private static final Duration TURN_PATIENCE = Duration.ofSeconds(30);
 
+	private final ListableBeanFactory beans;
+
 	private final TransactionStarts.Outbox outbox;
 
 	private final @Nullable WorkTables tables;
@@ -62,6 +64,7 @@ final class SpringTransactions implements WorkTransactions, ConnectionPool.Sourc
 
 	/** Finds the transaction manager of an application. */
 	SpringTransactions(ListableBeanFactory beans, WorkRunner runner) {
+		this.beans = beans;
 		PlatformTransactionManager manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
 		OmniPaxosNode node = beans.getBeanProvider(OmniPaxosNode.class).getIfUnique();
 		boolean jdbc = ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader());
@@ -112,7 +115,7 @@ final class SpringTransactions implements WorkTransactions, ConnectionPool.Sourc
 
 	@Override
 	public Optional<ConnectionPool> pool() {
-		return (this.tables != null) ? HikariStepPool.of(this.tables.dataSource(), this.turns.shared())
+		return (this.tables != null) ? HikariStepPool.of(this.tables.dataSource(), this.turns.shared(), this.beans)
 				: Optional.empty();
 	}
 

@@ -1,12 +1,16 @@
 package io.omnipaxos.spring.internal.jdbc;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.omnipaxos.work.internal.ConnectionPool;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 
 /** A pool of HikariCP, as the steps of workflows see it. */
 public final class HikariStepPool implements ConnectionPool {
@@ -20,11 +24,23 @@ public final class HikariStepPool implements ConnectionPool {
 		this.share = share;
 	}
 
-	/** Returns the pool behind a data source, if it has exactly one, of HikariCP. */
-	public static Optional<ConnectionPool> of(DataSource dataSource, int share) {
+	/**
+	 * Returns the pool behind a data source, if that is the application's only pool of
+	 * HikariCP. A stack does not tell two pools apart, so a busy one would hold back the
+	 * steps that use the other.
+	 */
+	public static Optional<ConnectionPool> of(DataSource dataSource, int share, ListableBeanFactory beans) {
 		return (OwnConnections.HAS_HIKARI && !PoolSize.isRouting(dataSource)
-				&& PoolSize.poolOf(dataSource) instanceof HikariDataSource pool)
+				&& PoolSize.poolOf(dataSource) instanceof HikariDataSource pool && !hasAnother(beans, pool))
 						? Optional.of(new HikariStepPool(pool, share)) : Optional.empty();
+	}
+
+	/** Creates no bean. */
+	private static boolean hasAnother(ListableBeanFactory beans, DataSource pool) {
+		return beans instanceof SingletonBeanRegistry created
+				&& Stream.of(beans.getBeanNamesForType(DataSource.class, false, false))
+					.anyMatch((name) -> created.getSingleton(name) instanceof DataSource bean
+							&& PoolSize.poolOf(bean) instanceof HikariDataSource other && !other.equals(pool));
 	}
 
 	@Override
