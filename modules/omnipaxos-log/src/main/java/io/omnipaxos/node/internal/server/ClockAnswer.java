@@ -7,15 +7,12 @@ public final class ClockAnswer {
 
 	public static final String TOPIC = "clock";
 
-	/** Follows the time. Without it, nodes of 0.0.5 would not stamp their events. */
-	private static final byte STAMPS = 1;
-
 	private ClockAnswer() {
 	}
 
 	/** Returns the answer for the milliseconds of the epoch. */
 	public static byte[] of(long millis) {
-		return ByteBuffer.allocate(Long.BYTES + 1).putLong(millis).put(STAMPS).array();
+		return ByteBuffer.allocate(Long.BYTES).putLong(millis).array();
 	}
 
 }
