@@ -53,6 +53,9 @@ final class Archive {
 	/** By their {@linkplain Backlog#name names}. */
 	final Map<String, Backlog> backlogs = new TreeMap<>();
 
+	/** The highest position in any backlog so far. Absent below level 8. */
+	private @Nullable Long lastPosition;
+
 	private final EndCounts done = new EndCounts();
 
 	private final EndCounts cancelled = new EndCounts();
@@ -113,11 +116,23 @@ final class Archive {
 			return;
 		}
 		if (backlog != null) {
-			backlog.append(id, work, at.index());
+			backlog.append(id, work, nextPosition(table, at));
 		}
 		else {
-			queueBehindKey(table, id, at.index());
+			queueBehindKey(table, id, nextPosition(table, at));
 		}
+	}
+
+	/**
+	 * Returns a position behind all earlier ones. From level 8 on, one command may need
+	 * many, so they run ahead of the indexes.
+	 */
+	long nextPosition(WorkTable table, Applied at) {
+		if (table.level() < V0_1_0) {
+			return at.index();
+		}
+		this.lastPosition = Math.max(at.index(), (this.lastPosition != null) ? this.lastPosition + 1 : 0);
+		return this.lastPosition;
 	}
 
 	/**

@@ -72,7 +72,7 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			if (table.archive != null) {
-				table.archive.backlogs.putIfAbsent(this.method, Backlog.after(at.index()));
+				table.archive.backlogs.putIfAbsent(this.method, Backlog.after(table.archive.nextPosition(table, at)));
 			}
 			return null;
 		}

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The works of a method that have not been offered to its limits and workers yet, so that
- * they can wait in the database. Their positions are the indexes of their starts, and
- * they leave in that order. A key with a long queue has its own backlog, which comes
- * after that of the method, so that other keys can pass it.
+ * they can wait in the database. Their positions rise with their starts, and they leave
+ * in that order. A key with a long queue has its own backlog, which comes after that of
+ * the method, so that other keys can pass it.
  */
 final class Backlog {
 
