@@ -62,6 +62,12 @@ public @interface Durable {
 	 * same time in the whole cluster, or zero for any number. The others begin in the
 	 * order of their starts. A workflow keeps its place while it waits, until it ends,
 	 * fails or {@linkplain Steps#restart restarts}.
+	 * <p>
+	 * All arguments whose key is {@code null} share one key. A workflow must not call a
+	 * child of the same method with the same key, because each would wait for the other.
+	 * One that is cancelled before its first step does not wait for its key. A step on a
+	 * node that was cut off, or one that ignores its timeout, may run beyond this and
+	 * every other limit. A lower limit stops no workflow that has begun.
 	 */
 	int perKey() default 0;
 
@@ -88,6 +94,10 @@ public @interface Durable {
 	 * shutdowns don't count. By default, {@code omnipaxos.work.jobs.attempts} applies,
 	 * and without that, the job runs until it succeeds. A method with {@link Steps} uses
 	 * {@link Steps#attempts} instead.
+	 * <p>
+	 * After its second crash, a job waits about a minute. That pause doubles with each
+	 * further crash, and a retry skips it. A node logs at most 50 retries of a method in
+	 * a minute as warnings.
 	 */
 	int attempts() default 0;
 

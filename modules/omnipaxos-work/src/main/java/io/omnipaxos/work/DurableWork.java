@@ -40,6 +40,12 @@ public interface DurableWork {
 	 * <p>
 	 * In a transaction of Spring, the workflow starts if, and only if, that commits. The
 	 * future does not wait for the commit then, and tells whether the id was free.
+	 * <p>
+	 * If the method that begins the transaction has {@code @CacheEvict} or
+	 * {@code @CachePut}, the workflow waits up to five seconds for that change of the
+	 * cache. Nodes in the modes {@code directory} and {@code test} only take the starts
+	 * that these modes have written, so a developer on a shared database runs none of
+	 * production.
 	 * @param id id of the workflow, of 1 to 200 characters
 	 * @param method reference to a method of a bean, such as {@code Orders::fulfil}
 	 * @param argument argument of the method
@@ -124,6 +130,9 @@ public interface DurableWork {
 
 	/**
 	 * Returns the result of a workflow.
+	 * <p>
+	 * Outside of a transaction, this releases the connection that Hibernate keeps with
+	 * {@code open-in-view}, because the steps may need it.
 	 * @param type class of the result
 	 * @return future that completes when the workflow is done; fails with a
 	 * {@link WorkFailedException} when it fails or is cancelled. If this node stops, and
@@ -186,6 +195,12 @@ public interface DurableWork {
 	 * A running job gets five seconds, and is done if it succeeds in that time. Then it
 	 * is interrupted, and is cancelled even if it ignores that. Its transaction can no
 	 * longer commit.
+	 * <p>
+	 * If such a job is {@code @Transactional}, its connection is closed, which releases
+	 * its locks. A transaction that the job has begun in another way may still commit. On
+	 * H2 behind a tracing or routing data source, the connection stays in use until the
+	 * job's thread ends. The child job of a cancelled workflow may ignore its interrupt
+	 * for ten minutes, because the compensations wait for it.
 	 * @return future that completes once this is decided
 	 */
 	CompletableFuture<Void> cancel(String id);

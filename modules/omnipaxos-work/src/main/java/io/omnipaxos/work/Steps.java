@@ -40,6 +40,9 @@ public interface Steps {
 	 * Runs a step, or returns what it returned before. The result is stored before this
 	 * returns. If the step throws an exception, it is run again after pauses that grow
 	 * from a second to a minute.
+	 * <p>
+	 * Sets and maps come back in their stored order, unless a constructor copies them
+	 * with {@code Set.copyOf} or {@code Map.copyOf}.
 	 * @param name name of the step, of 1 to 100 characters
 	 * @param type class of the result: whatever a log entry may be, such as a string, a
 	 * number, an enum or a record. For a generic class, pass a {@link TypeReference}
@@ -109,6 +112,9 @@ public interface Steps {
 	 * <p>
 	 * If a step calls a {@code @Transactional} method that declares a stricter isolation
 	 * than its transaction has, it is rolled back, and runs again with that isolation.
+	 * <p>
+	 * With JPA, the step's timeout covers the flush. A {@code TransactionTemplate} that
+	 * joins the step's transaction does not raise its isolation.
 	 */
 	default Steps inTransaction() {
 		throw unsupported();
@@ -231,6 +237,12 @@ public interface Steps {
 
 	/**
 	 * Runs a branch for each element at the same time.
+	 * <p>
+	 * A waiting branch keeps a thread while other branches of its workflow are busy. A
+	 * node has 200 threads for running branches and 500 for waiting ones, or 10,000 of
+	 * each with virtual threads. Beyond that, branches run one after the other, and a
+	 * waiting one continues only when no other is busy. A workflow with many branches
+	 * stays running for up to 30 seconds after they have all begun to wait.
 	 * @return what the branches have returned, in the order of the elements
 	 */
 	<E, R extends @Nullable Object> List<R> all(Collection<E> elements, Function<? super E, ? extends R> branch);
@@ -245,6 +257,13 @@ public interface Steps {
 	 * <p>
 	 * A branch that throws a {@link StepFailedException} drops out. One that throws
 	 * anything else has ended, and this throws its exception.
+	 * <p>
+	 * A branch that continues after {@code next} has consumed its message, even if it is
+	 * cancelled later. This waits a second for a step that ignores its interrupt. If the
+	 * workflow has an {@link #onCancel} step, it waits until that step ends or times out,
+	 * so that no compensation overtakes it. It waits for a cancelled child only if the
+	 * branch has such steps, and then continues when no other branch of the workflow is
+	 * busy.
 	 * @param name name under which the position of the winner is stored, of 1 to 100
 	 * characters
 	 * @param elements at least one
@@ -268,6 +287,9 @@ public interface Steps {
 	 * The time does not count in which the workflow or its step is queued. When the time
 	 * is over, the branch is cancelled like one that was not the
 	 * {@linkplain #first(String, List, Function) first}.
+	 * <p>
+	 * If the node crashes during a step, the time may count again from the takeover. A
+	 * branch that has failed in time is retried without a limit.
 	 * @param name name of the step that keeps the time, of 1 to 100 characters
 	 * @return what the branch has returned
 	 * @throws StepFailedException with this name if the time is over. It
@@ -293,6 +315,10 @@ public interface Steps {
 	 * {@linkplain DurableWork#awaitProgress wait for}. It replaces the previous one of
 	 * its name, and is stored when the method begins its next step, waits or ends. This
 	 * is no step, and can't be called in one.
+	 * <p>
+	 * Branches have no order. If they publish under one name, any of their values may
+	 * count as the latest, so publish the final value after {@link #all}. A cancelled
+	 * workflow publishes nothing more.
 	 * @param name name of the value, of 1 to 100 characters
 	 */
 	default void publish(String name, Object value) {
@@ -318,6 +344,9 @@ public interface Steps {
 	 * later, or {@linkplain Durable#undoOn undoes itself}. The one that was added last
 	 * runs first. If it fails after as many {@link #attempts} as it has, the workflow has
 	 * failed, and a retry runs it again.
+	 * <p>
+	 * If it has the name of a normal step, such as a refund after a caught failure, it
+	 * only runs if that step has not succeeded.
 	 * @param name name of the step, of 1 to 100 characters
 	 */
 	void onCancel(String name, StepAction step);

@@ -61,7 +61,7 @@ class OperatorIT {
 
 	@Test
 	void nodesStartFasterAsThePageSays() throws IOException {
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/advanced/faster-start.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/reference/performance.md")) {
 			try (Terminal terminal = host(1)) {
 				terminal.type(command.text());
 			}

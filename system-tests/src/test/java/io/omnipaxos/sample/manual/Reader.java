@@ -26,7 +26,7 @@ enum Reader {
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(advanced/faster-start|log/(members|storages)|operate/actuator)\\.md",
+	OPERATOR("docs/(reference/performance|log/(members|storages)|operate/actuator)\\.md",
 			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
 
 	/** Follows the advice of a node's health, on its host: {@link OperatorIT}. */
