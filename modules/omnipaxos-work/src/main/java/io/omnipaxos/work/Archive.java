@@ -63,6 +63,14 @@ final class Archive {
 	/** When the writer has said that it is behind, or zero. No command reads it. */
 	transient long behindAt;
 
+	/**
+	 * What the table took when the writer had last caught up. Only the brake reads it.
+	 */
+	transient long bytesLeft;
+
+	/** Counts the evictions that the writer has asked for, also those of no work. */
+	transient long turnsOfWriter;
+
 	/** Returns whether a work may leave the heap, because nothing there refers to it. */
 	static boolean canEvict(WorkTable table, String id, Work work) {
 		if (work.state != State.WAITING) {

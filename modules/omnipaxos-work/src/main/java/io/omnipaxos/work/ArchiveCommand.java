@@ -44,6 +44,8 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 			if (table.archive != null) {
 				table.archive.evict(table, this.revisions, at);
 				table.archive.behindAt = this.behind ? at.time().toEpochMilli() : 0;
+				table.archive.turnsOfWriter++;
+				table.archive.bytesLeft = this.behind ? table.archive.bytesLeft : table.heapBytes();
 			}
 			return null;
 		}

@@ -50,6 +50,13 @@ final class Evictor {
 		this.behind = false;
 		Plan plan = this.table.readLocal((works) -> plan(works, shares, now)).join();
 		if (plan.finished().isEmpty() && plan.waiting().isEmpty()) {
+			// Callers at the brake learn that what has come can stay.
+			if (this.table
+				.readLocal((works) -> works.archive != null
+						&& Math.abs(works.heapBytes() - works.archive.bytesLeft) > shares.bytes() / 2)
+				.join()) {
+				this.table.submit(new Evict(Map.of(), false)).join();
+			}
 			return false;
 		}
 		Map<String, Long> revisions = writeWaiting(plan.waiting(), now + plan.retention().toMillis() / 2);

@@ -36,6 +36,8 @@ final class Lookups {
 	/** For all other statements. */
 	final TableConnection slow;
 
+	final Brake brake;
+
 	/** Whether the database is known to have a table that this node can use. */
 	volatile boolean hasTable;
 
@@ -48,6 +50,7 @@ final class Lookups {
 	Lookups(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
 		this.setup = setup;
+		this.brake = new Brake(table, setup);
 		this.quick = new TableConnection("omnipaxos-work-lookups", table.log(), setup.threads.callbacks());
 		this.slow = new TableConnection("omnipaxos-work-table", table.log(), setup.threads.callbacks());
 	}
