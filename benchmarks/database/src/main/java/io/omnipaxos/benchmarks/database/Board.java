@@ -83,8 +83,21 @@ final class Board {
 		}
 		else {
 			await(() -> get(HELD) == 0);
+			if (job.equals(Job.SLOW)) {
+				sleep(Job.SLOW_MILLIS);
+			}
 			add(BACKLOG, -1);
 			complete();
+		}
+	}
+
+	private static void sleep(int millis) {
+		try {
+			Thread.sleep(millis);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException(ex);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.omnipaxos.benchmarks.database;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -38,12 +39,12 @@ final class DbSchedulerQueue implements JobQueue {
 
 	private final Scheduler scheduler;
 
-	DbSchedulerQueue(DataSource pool, Board board) {
+	DbSchedulerQueue(DataSource pool, Board board, OptionalInt concurrency) {
 		this.shortTask = task("short", Priority.LOW, board);
 		this.urgentTask = task("urgent", Priority.HIGH, board);
 		this.scheduler = Scheduler.create(new TransactionAwareDataSourceProxy(pool), this.shortTask, this.urgentTask)
 			.schedulerName(new SchedulerName.Fixed(UUID.randomUUID().toString()))
-			.threads(20)
+			.threads(concurrency.orElse(20))
 			.pollUsingLockAndFetch(1.0, 4.0)
 			.pollingInterval(Duration.ofMillis(100))
 			.enablePriority()

@@ -46,7 +46,9 @@ public final class Instance {
 		System.setOut(System.err);
 		Thread.currentThread().setUncaughtExceptionHandler(Instance::fail);
 		Board board = new Board(Path.of(arguments[2]));
-		Instance instance = new Instance(Library.valueOf(arguments[0]).start(arguments[1], board), board);
+		Instance instance = new Instance(
+				Library.valueOf(arguments[0]).start(arguments[1], board, Row.valueOf(arguments[3]).concurrency()),
+				board);
 		confirmations.println(Instances.DONE);
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String line = input.readLine(); line != null; line = input.readLine()) {

@@ -21,13 +21,16 @@ final class Instances implements AutoCloseable {
 
 	private final List<Process> processes = new ArrayList<>();
 
-	/** Starts the first one alone, as it creates the tables. */
-	void start(Library library, String url, Path board, List<String> jvmOptions) throws IOException {
+	/**
+	 * Starts the first one alone, as it creates the tables.
+	 * @param row one of the rows whose settings they get
+	 */
+	void start(Library library, Row row, String url, Path board, List<String> jvmOptions) throws IOException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		command.addAll(jvmOptions);
 		command.addAll(List.of("-cp", System.getProperty("java.class.path"), Instance.class.getName(), library.name(),
-				url, board.toString()));
+				url, board.toString(), row.name()));
 		ProcessBuilder instance = new ProcessBuilder(command).redirectError(Redirect.INHERIT);
 		this.processes.add(instance.start());
 		awaitConfirmations(this.processes);

@@ -11,6 +11,11 @@ record Job(int number) implements Serializable {
 
 	static final Job SHORT = new Job(-1);
 
+	/** Waits as for another service. It belongs to the method of the short ones. */
+	static final Job SLOW = new Job(-2);
+
+	static final int SLOW_MILLIS = 20;
+
 	boolean isUrgent() {
 		return this.number >= 0;
 	}

@@ -1,5 +1,6 @@
 package io.omnipaxos.benchmarks.database;
 
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -18,7 +19,7 @@ final class JobRunrQueue implements JobQueue {
 
 	private final JobScheduler scheduler;
 
-	JobRunrQueue(DataSource pool, Board board) {
+	JobRunrQueue(DataSource pool, Board board, OptionalInt concurrency) {
 		Jobs jobs = new Jobs(board);
 		this.scheduler = JobRunr.configure().useJobActivator(new JobActivator() {
 
@@ -30,7 +31,7 @@ final class JobRunrQueue implements JobQueue {
 		})
 			.useStorageProvider(new PostgresStorageProvider(pool))
 			.useBackgroundJobServer(BackgroundJobServerConfiguration.usingStandardBackgroundJobServerConfiguration()
-				.andWorkerCount(64)
+				.andWorkerCount(concurrency.orElse(64))
 				.andPollIntervalInSeconds(5))
 			.initialize()
 			.getJobScheduler();

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.benchmarks.cluster.DelayingRelay;
 import io.omnipaxos.test.FreePorts;
@@ -42,15 +45,22 @@ public final class LibrariesBenchmark {
 		}
 		LibrariesBenchmark benchmark = new LibrariesBenchmark(options);
 		for (Library library : options.libraries()) {
-			if (!options.rowsOf(library).isEmpty()) {
-				benchmark.measure(library);
+			for (List<Row> rows : bySettings(options.rowsOf(library))) {
+				benchmark.measure(library, rows);
 			}
 		}
 		benchmark.print(Measurement.RATES, false);
 		benchmark.print(Measurement.STARTS, true);
 	}
 
-	private void measure(Library library) throws IOException, InterruptedException {
+	/** Rows with other settings need other processes. */
+	private static Collection<List<Row>> bySettings(List<Row> rows) {
+		return rows.stream()
+			.collect(Collectors.groupingBy(Row::concurrency, LinkedHashMap::new, Collectors.toList()))
+			.values();
+	}
+
+	private void measure(Library library, List<Row> rows) throws IOException, InterruptedException {
 		int port = port(0);
 		int relayPort = port(1);
 		Path board = Files.createTempFile("board", null);
@@ -59,8 +69,7 @@ public final class LibrariesBenchmark {
 			library.createTables(database.jdbc());
 			Measurement measurement = new Measurement(this.options, database, instances, new Board(board));
 			String url = database.url().replace(":" + port, ":" + ((this.options.delay() > 0) ? relayPort : port));
-			instances.start(library, url, board, this.options.jvm());
-			List<Row> rows = this.options.rowsOf(library);
+			instances.start(library, rows.get(0), url, board, this.options.jvm());
 			for (Row row : rows) {
 				int laterWarmUp = row.timesStarts() ? 0 : this.options.seconds();
 				String line = "| %s | %s | %s |%n".formatted(Options.word(row), Options.word(library),

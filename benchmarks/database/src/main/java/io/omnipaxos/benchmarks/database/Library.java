@@ -2,6 +2,7 @@ package io.omnipaxos.benchmarks.database;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
@@ -48,11 +49,11 @@ enum Library {
 		}
 	}
 
-	BeanFactory start(String url, Board board) {
+	BeanFactory start(String url, Board board, OptionalInt concurrency) {
 		return switch (this) {
-			case OMNIPAXOS -> OurInstances.start(url, board);
-			case DB_SCHEDULER -> onPool(url, (pool) -> new DbSchedulerQueue(pool, board));
-			case JOBRUNR -> onPool(url, (pool) -> new JobRunrQueue(pool, board));
+			case OMNIPAXOS -> OurInstances.start(url, board, concurrency);
+			case DB_SCHEDULER -> onPool(url, (pool) -> new DbSchedulerQueue(pool, board, concurrency));
+			case JOBRUNR -> onPool(url, (pool) -> new JobRunrQueue(pool, board, concurrency));
 			case DBOS -> onPool(url, DbosWorkflows::new);
 			case SHEDLOCK -> onPool(url, JdbcTemplateLockProvider::new);
 			case SPRING_SESSION -> onPool(url, Library::sessions);

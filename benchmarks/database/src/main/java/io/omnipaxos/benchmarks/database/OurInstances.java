@@ -1,5 +1,6 @@
 package io.omnipaxos.benchmarks.database;
 
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -21,9 +22,10 @@ import org.springframework.context.annotation.Import;
 @Import(OurInstances.Methods.class)
 record OurInstances(DurableWork work) implements Workflows, JobQueue {
 
-	static ConfigurableApplicationContext start(String url, Board board) {
-		return builder(OurInstances.class, url)
-			.properties("spring.datasource.hikari.maximum-pool-size=" + Library.CONNECTIONS)
+	static ConfigurableApplicationContext start(String url, Board board, OptionalInt concurrency) {
+		SpringApplicationBuilder builder = builder(OurInstances.class, url);
+		concurrency.ifPresent((jobs) -> builder.properties("omnipaxos.work.concurrency=" + jobs));
+		return builder.properties("spring.datasource.hikari.maximum-pool-size=" + Library.CONNECTIONS)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("board", board))
 			.run();
 	}

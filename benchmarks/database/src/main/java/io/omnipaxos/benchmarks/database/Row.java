@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.UUID;
 
 import io.github.bucket4j.BucketConfiguration;
@@ -24,7 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 enum Row {
 
-	JOBS, JOBS_IN_TRANSACTIONS, WORKFLOWS, LOCKS, SESSION_READS, SESSION_CHANGES, RATE_LIMITS, START,
+	JOBS, JOBS_IN_TRANSACTIONS, SLOW_JOBS, WORKFLOWS, LOCKS, SESSION_READS, SESSION_CHANGES, RATE_LIMITS, START,
 
 	/** Comes last, because it does not wait for the end of its backlog. */
 	START_BEHIND_BACKLOG;
@@ -41,7 +42,7 @@ enum Row {
 
 	private List<Library> rivals() {
 		return switch (this) {
-			case JOBS, JOBS_IN_TRANSACTIONS, START, START_BEHIND_BACKLOG ->
+			case JOBS, JOBS_IN_TRANSACTIONS, SLOW_JOBS, START, START_BEHIND_BACKLOG ->
 				List.of(Library.DB_SCHEDULER, Library.JOBRUNR);
 			case WORKFLOWS -> List.of(Library.DBOS);
 			case LOCKS -> List.of(Library.SHEDLOCK);
@@ -52,7 +53,15 @@ enum Row {
 
 	/** Returns whether the jobs count that have run, and not the calls. */
 	boolean countsJobs() {
-		return this == JOBS || this == JOBS_IN_TRANSACTIONS;
+		return this == JOBS || this == JOBS_IN_TRANSACTIONS || this == SLOW_JOBS;
+	}
+
+	/**
+	 * Returns how many jobs an instance runs at a time, if all libraries need the same
+	 * number. The rate of jobs that wait would otherwise only show that setting.
+	 */
+	OptionalInt concurrency() {
+		return (this == SLOW_JOBS) ? OptionalInt.of(8) : OptionalInt.empty();
 	}
 
 	/** Returns whether this is the time until a job starts, and not a rate. */
@@ -64,9 +73,9 @@ enum Row {
 	Runnable callAt(BeanFactory beans, Board board) {
 		String key = UUID.randomUUID().toString();
 		return switch (this) {
-			case JOBS -> {
+			case JOBS, SLOW_JOBS -> {
 				JobQueue queue = beans.getBean(JobQueue.class);
-				yield () -> queue.enqueue(Job.SHORT);
+				yield () -> queue.enqueue((this == JOBS) ? Job.SHORT : Job.SLOW);
 			}
 			case JOBS_IN_TRANSACTIONS, START, START_BEHIND_BACKLOG -> order(beans, board);
 			case WORKFLOWS -> {
