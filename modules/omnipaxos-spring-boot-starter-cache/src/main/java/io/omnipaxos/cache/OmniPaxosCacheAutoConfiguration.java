@@ -59,6 +59,18 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
  * A cache class of the application that wraps such a cache hides whether a value was
  * loaded or changed. Behind it, annotations keep values only with {@code sync = true},
  * and the first other put logs a warning.
+ * <p>
+ * Outside of a transaction, {@code beforeInvocation} and {@code Cache.evict} evict one
+ * cache at a time, so name the cache of a repository before that of its service. The
+ * {@code put} of an incomplete future does not wait for the other instances. On an event
+ * loop of Reactor, neither does {@code putIfAbsent} or a {@code put} after a miss.
+ * {@code removeIf} and {@code replaceAll} on the native map clear the whole cache at the
+ * other instances. Values from a {@code @PostConstruct} method may be dropped. The
+ * actuator only knows the caches that annotations or {@code spring.cache.cache-names}
+ * name, and those that its instance has used.
+ * <p>
+ * The log has digests of the values that were put. Anyone who can read its storage can
+ * guess a short value, such as a PIN.
  *
  * @since 0.1.0
  */

@@ -37,6 +37,13 @@ import org.springframework.messaging.support.AbstractSubscribableChannel;
  * <p>
  * An instance that has just started with a slow clock may pass on messages from before
  * its start, so a browser that has reconnected to it may get them again.
+ * <p>
+ * A message is dropped if it is older than 30 seconds, or if its receiver is behind by
+ * 100,000 messages, 16 MiB or 1/32 of its heap. A reply with {@code broadcast = false}
+ * stays at its instance. To reach one tab from another instance, use its session ID as
+ * both user name and header. For a user who is connected elsewhere, the registry has only
+ * the name of the {@code Principal}, and at most 16,000 characters of the subscriptions
+ * of a connection.
  *
  * @since 0.1.0
  */

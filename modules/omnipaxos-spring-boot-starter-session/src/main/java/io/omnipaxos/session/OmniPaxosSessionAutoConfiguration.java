@@ -58,6 +58,18 @@ import org.springframework.web.context.WebApplicationContext;
  * attributes. A listener that is a minute behind may miss starts and attributes. About
  * 6,000 events behind, it also misses ends, and the log has a warning. A restarted
  * instance with a slow clock may repeat some events.
+ * <p>
+ * The browser may receive the start of a long page before the session is saved. If the
+ * page's images need these changes, make them in the controller, and call
+ * {@code flushBuffer()}. It may also receive a {@code @ResponseBody} before
+ * {@code @SessionAttributes} are saved or removed. If concurrent requests log in
+ * different users with one session, the browser may lose that session. The changes of one
+ * request must fit in 75% of {@code omnipaxos.limits.max-entry-size}.
+ * <p>
+ * A crash can lose the access times of its last second. STOMP messages only extend a
+ * session with Spring Session's {@code AbstractSessionWebSocketMessageBrokerConfigurer}.
+ * Searches for a user's sessions skip those that they can't read.
+ * {@code jdk.serialFilter} applies to attributes.
  *
  * @since 0.1.0
  */

@@ -25,6 +25,9 @@ import java.lang.annotation.Target;
  * application stops, the role is kept until the method has returned, or until its lease
  * has ended if the node stops before that. A node whose replicated state is not
  * available, for example because it waits for an upgrade, leaves its roles to others.
+ * <p>
+ * While a method that has lost its role is still running, other nodes get that role
+ * first.
  *
  * @since 0.1.0
  */

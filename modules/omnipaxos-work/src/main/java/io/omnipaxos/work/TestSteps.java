@@ -40,6 +40,10 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>
  * Of the branches of {@link #first}, the first one in their order wins that has all its
  * answers and messages. A branch of {@link #within} that lacks one times out.
+ * <p>
+ * The losers of {@code first} only run up to their first step. A step without attempts
+ * that keeps throwing fails the test. Wrong names, options and types are refused as in an
+ * application, but sizes are not checked.
  *
  * @since 0.1.0
  */

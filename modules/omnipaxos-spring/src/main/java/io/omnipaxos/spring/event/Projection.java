@@ -26,6 +26,10 @@ import org.springframework.stereotype.Component;
  * Its methods are called in a transaction, which also saves the projection's position in
  * the table {@code omnipaxos_projection}. So each event changes the tables once, even if
  * a node crashes. Nodes that share a database share the position.
+ * <p>
+ * With advice that runs before the transaction, each call has its own transaction, which
+ * is slower than a batch. The calls for one command still share one, so their advice runs
+ * inside it. A new type of event arrives once all nodes are upgraded.
  *
  * @since 0.1.0
  */

@@ -17,6 +17,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * snapshot of its entries, so the log needs a snapshotter. A projection without a
  * position gets the entries instead if the log still has them all, and this method is not
  * called.
+ * <p>
+ * Where {@code TRUNCATE} commits, as in H2, MariaDB, MySQL and Oracle, starting over
+ * needs a second connection.
  *
  * @since 0.1.0
  */

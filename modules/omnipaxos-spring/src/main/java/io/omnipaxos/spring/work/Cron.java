@@ -21,6 +21,10 @@ import io.omnipaxos.work.Durable;
  * The argument is the time of the turn, also if that starts late. The id of the workflow
  * is the name of the method, an {@code @}, and that time. All attributes may have
  * placeholders.
+ * <p>
+ * A schedule begins with the first instance that has it, and ends with the last. If it is
+ * turned on again, the pause counts as an outage. A changed expression or zone is a new
+ * schedule, which makes up no earlier turns. That also holds if it is changed back.
  *
  * @since 0.1.0
  */
