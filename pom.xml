@@ -31,6 +31,7 @@
 	<modules>
 		<module>modules/omnipaxos-bom</module>
 		<module>modules/omnipaxos-core</module>
+		<module>modules/omnipaxos-support</module>
 		<module>modules/omnipaxos-test</module>
 		<module>modules/omnipaxos-storage</module>
 		<module>modules/omnipaxos-objects</module>
@@ -105,6 +106,11 @@
 			<dependency>
 				<groupId>io.omnipaxos</groupId>
 				<artifactId>omnipaxos-core</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.omnipaxos</groupId>
+				<artifactId>omnipaxos-support</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -657,7 +663,7 @@
 								</group>
 								<group>
 									<title>Only for the modules of this library</title>
-									<packages>io.omnipaxos.storage.format:io.omnipaxos.objects*</packages>
+									<packages>io.omnipaxos.storage.format:io.omnipaxos.objects*:io.omnipaxos.support*</packages>
 								</group>
 							</groups>
 						</configuration>

@@ -10,7 +10,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -22,9 +22,9 @@ import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;

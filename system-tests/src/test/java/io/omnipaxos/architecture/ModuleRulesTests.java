@@ -43,49 +43,51 @@ class ModuleRulesTests {
 	/** Modules that each module may use, including itself. */
 	private static final Map<String, List<String>> KNOWN_ROOMS = Map.ofEntries( //
 			Map.entry("omnipaxos-core", List.of("core")), //
-			Map.entry("omnipaxos-test", List.of("core", "test")), //
-			Map.entry("omnipaxos-storage", List.of("core", "storage")), //
+			Map.entry("omnipaxos-support", List.of("core", "support")), //
+			Map.entry("omnipaxos-test", List.of("core", "support", "test")), //
+			Map.entry("omnipaxos-storage", List.of("core", "support", "storage")), //
 			Map.entry("omnipaxos-objects", List.of("objects")), //
-			Map.entry("omnipaxos-log", List.of("core", "objects", "node")), //
-			Map.entry("omnipaxos-node", List.of("core", "objects", "node")), //
-			Map.entry("omnipaxos-work", List.of("core", "objects", "node", "work")), //
-			Map.entry("omnipaxos-simulation", List.of("core", "test", "storage", "node", "simulation")), //
-			Map.entry("omnipaxos-http", List.of("core", "node", "http")), //
-			Map.entry("omnipaxos-spring", List.of("core", "node", "work", "spring")), //
+			Map.entry("omnipaxos-log", List.of("core", "support", "objects", "node")), //
+			Map.entry("omnipaxos-node", List.of("core", "support", "objects", "node")), //
+			Map.entry("omnipaxos-work", List.of("core", "support", "objects", "node", "work")), //
+			Map.entry("omnipaxos-simulation", List.of("core", "support", "test", "storage", "node", "simulation")), //
+			Map.entry("omnipaxos-http", List.of("core", "support", "node", "http")), //
+			Map.entry("omnipaxos-spring", List.of("core", "support", "node", "work", "spring")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
-					List.of("core", "storage", "node", "http", "work", "spring", "autoconfigure")), //
-			Map.entry("omnipaxos-spring-boot-test", List.of("core", "node", "autoconfigure", "boot.test")), //
+					List.of("core", "support", "storage", "node", "http", "work", "spring", "autoconfigure")), //
+			Map.entry("omnipaxos-spring-boot-test", List.of("core", "support", "node", "autoconfigure", "boot.test")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
-					List.of("core", "node", "spring", "autoconfigure", "cache")), //
+					List.of("core", "support", "node", "spring", "autoconfigure", "cache")), //
 			Map.entry("omnipaxos-spring-boot-starter-messaging",
-					List.of("core", "node", "spring", "autoconfigure", "messaging")), //
+					List.of("core", "support", "node", "spring", "autoconfigure", "messaging")), //
 			Map.entry("omnipaxos-spring-boot-starter-bucket4j",
-					List.of("core", "node", "spring", "autoconfigure", "bucket4j")), //
+					List.of("core", "support", "node", "spring", "autoconfigure", "bucket4j")), //
 			Map.entry("omnipaxos-spring-boot-starter-session",
-					List.of("core", "node", "spring", "autoconfigure", "session")), //
+					List.of("core", "support", "node", "spring", "autoconfigure", "session")), //
 			Map.entry("playground", List.of("playground")), //
 			Map.entry("sample-kv-app", List.of("core", "node", "work", "spring", "autoconfigure", "sample.kv")));
 
 	/** Internal packages of other modules that a module may use. */
 	private static final Map<String, List<String>> SHARED_INTERNALS = Map.ofEntries( //
+			Map.entry("omnipaxos-support", List.of("io.omnipaxos.core.internal.log")), //
 			Map.entry("omnipaxos-test",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.relay")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.core.internal.relay")), //
 			Map.entry("omnipaxos-http", List.of("io.omnipaxos.core.internal.relay")), //
 			Map.entry("omnipaxos-storage",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.support.internal.copy")), //
 			Map.entry("omnipaxos-log",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.core.internal.copy",
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.support.internal.copy",
 							"io.omnipaxos.core.internal.relay")), //
-			Map.entry("omnipaxos-node", List.of("io.omnipaxos.core.internal.copy")), //
+			Map.entry("omnipaxos-node", List.of("io.omnipaxos.support.internal.copy")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
-					List.of("io.omnipaxos.core.internal.copy", "io.omnipaxos.node.internal.backup",
+					List.of("io.omnipaxos.support.internal.copy", "io.omnipaxos.node.internal.backup",
 							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.storage.internal.move",
 							"io.omnipaxos.storage.internal.url", "io.omnipaxos.node.internal.inspect",
-							"io.omnipaxos.work.internal", "io.omnipaxos.core.internal.shared",
+							"io.omnipaxos.work.internal", "io.omnipaxos.support.internal.shared",
 							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal",
 							"io.omnipaxos.spring.internal.jdbc")), //
 			Map.entry("omnipaxos-simulation",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.internal.shared")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("io.omnipaxos.spring.internal", "io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring-boot-starter-bucket4j", List.of("io.omnipaxos.node.state.internal")), //
@@ -93,17 +95,17 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring-boot-starter-session",
 					List.of("io.omnipaxos.node.state.internal", "io.omnipaxos.autoconfigure.internal")), //
 			Map.entry("omnipaxos-work",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.lock.internal",
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.lock.internal",
 							"io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring",
-					List.of("io.omnipaxos.core.internal.shared", "io.omnipaxos.node.lock.internal",
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.lock.internal",
 							"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal",
 							"io.omnipaxos.work.internal")));
 
 	/** Internal classes of {@code omnipaxos-log} that any module above it may use. */
 	private static final DescribedPredicate<JavaClass> PARTICIPANTS = named("io.omnipaxos.node.internal.server",
 			"Participants", "InstanceReport")
-		.or(named("io.omnipaxos.node.internal.log", "DaemonThread", "Room"));
+		.or(named("io.omnipaxos.node.internal.heap", "Room"));
 
 	/**
 	 * Classes through which users enter a module. They use its internal packages, and no
@@ -152,7 +154,7 @@ class ModuleRulesTests {
 	/**
 	 * Public types in an internal package are for the neighbouring packages. Modules that
 	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
-	 * Every feature may ask for the releases in its cluster.
+	 * Every feature may ask for the releases in its cluster, and for threads.
 	 */
 	@ParameterizedTest
 	@MethodSource("modules")
@@ -161,7 +163,8 @@ class ModuleRulesTests {
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
 		String[] allowed = Stream
 			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..",
-					"io.omnipaxos.node.internal.release"), SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
+					"io.omnipaxos.node.internal.release", "io.omnipaxos.support.internal.threads"),
+					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()
 			.should(dependOnClassesThat(
@@ -183,10 +186,10 @@ class ModuleRulesTests {
 			.map((dependency) -> dependency.getTargetClass().getName())
 			.filter((name) -> name.contains(".internal.") && log.contain(name))
 			.map((name) -> name.replaceAll(".*\\.|\\$.*", ""))
-			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DaemonThread",
-					"DefaultReplicatedLog", "HistoryLostException", "LogSubscription", "Participants", "PendingAppend",
-					"PieceListener", "Replica", "ReplicaView", "RequestGate", "Room", "Pieces", "StateFollower",
-					"StateKeeper", "Subscriptions", "WriteBarrier");
+			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DefaultReplicatedLog",
+					"HistoryLostException", "LogSubscription", "Participants", "PendingAppend", "PieceListener",
+					"Replica", "ReplicaView", "RequestGate", "Room", "Pieces", "StateFollower", "StateKeeper",
+					"Subscriptions", "WriteBarrier");
 	}
 
 	/**
@@ -237,7 +240,7 @@ class ModuleRulesTests {
 		noClasses()
 			.should(dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..",
 					"java.sql..", "java.util.logging..")))
-			.andShould(dependOnClassesThat(
+			.orShould(dependOnClassesThat(
 					named("java.io", "File", "FileInputStream", "FileOutputStream", "PrintStream", "RandomAccessFile")))
 			.check(core());
 	}
@@ -284,8 +287,8 @@ class ModuleRulesTests {
 	/** A program without a servlet container has no servlets on its class path. */
 	@Test
 	void protocolNodeAndStoragesKnowNoServlets() {
-		for (String module : List.of("omnipaxos-core", "omnipaxos-storage", "omnipaxos-log", "omnipaxos-node",
-				"omnipaxos-test")) {
+		for (String module : List.of("omnipaxos-core", "omnipaxos-support", "omnipaxos-storage", "omnipaxos-log",
+				"omnipaxos-node", "omnipaxos-test")) {
 			noClasses().should()
 				.dependOnClassesThat()
 				.resideInAPackage("jakarta.servlet..")

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.internal.log.Callbacks;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.ChosenVoters;
 import io.omnipaxos.node.internal.members.MemberChanges;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NodeRuntime;
 import io.omnipaxos.node.internal.server.StateRules;
+import io.omnipaxos.support.internal.threads.Callbacks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,6 @@ import java.util.function.LongSupplier;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
@@ -26,6 +25,7 @@ import io.omnipaxos.node.internal.server.NodeRuntime;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.server.StoredConfiguration;
 import io.omnipaxos.node.internal.server.TickSource;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /**
  * Ticks for nodes whose leader has to stay, however busy the machine is. No node gets a

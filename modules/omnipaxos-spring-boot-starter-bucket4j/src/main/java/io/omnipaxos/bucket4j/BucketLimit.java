@@ -2,7 +2,7 @@ package io.omnipaxos.bucket4j;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -17,8 +17,8 @@ import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.Request;
 import io.omnipaxos.bucket4j.BucketTable.Remove;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /** Bucket4j's way to the buckets in the replicated state. Thread-safe. */
 final class ClusterProxyManager extends AbstractProxyManager<String> {

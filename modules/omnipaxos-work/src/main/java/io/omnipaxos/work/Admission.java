@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.wire.ForeignText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

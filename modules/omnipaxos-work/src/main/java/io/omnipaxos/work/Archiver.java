@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.ReplicaStoppedException;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.lock.internal.LockLoop;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.UseTable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

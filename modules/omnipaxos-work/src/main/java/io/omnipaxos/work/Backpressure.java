@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.Footprint.Stage;
 import io.omnipaxos.work.RoomCommand.OfferRoom;

@@ -7,8 +7,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.UserCommand.Start;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Evict;
 import io.omnipaxos.work.ArchiveCommand.UseTable;
 import io.omnipaxos.work.Footprint.Stage;

@@ -1,7 +1,7 @@
 package io.omnipaxos.work;
 
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 
 /**
  * Tells whether the works would fill the room before the {@link Archiver} has reacted,

@@ -1,6 +1,6 @@
 package io.omnipaxos.work;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.work.internal.Claimant;
 
 /**

@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
-import io.omnipaxos.core.internal.shared.WorkflowTable.Selection;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.work.WorkStatus.State;
 
 /**

@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Load;
 import org.jspecify.annotations.Nullable;
 

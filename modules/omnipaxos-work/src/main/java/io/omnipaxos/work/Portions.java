@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-import io.omnipaxos.core.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /** Divides what is too much for one statement or one command. */
 final class Portions {

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.Archive.Resting;
 import io.omnipaxos.work.ArchiveCommand.Checked;
 import io.omnipaxos.work.UserCommand.Answer;

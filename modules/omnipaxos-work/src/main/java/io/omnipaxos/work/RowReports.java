@@ -3,7 +3,7 @@ package io.omnipaxos.work;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.shared.SqlFault;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,7 +2,7 @@ package io.omnipaxos.work;
 
 import java.time.Duration;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 
 /**
  * How much of the works stays in the heap before the rest goes to the database. No

@@ -12,11 +12,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Load;
 import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;

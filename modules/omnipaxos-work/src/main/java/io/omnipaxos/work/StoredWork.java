@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.objects.internal.shape.PlainObjects;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;

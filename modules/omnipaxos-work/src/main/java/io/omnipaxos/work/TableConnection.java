@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.StateUnavailableException;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

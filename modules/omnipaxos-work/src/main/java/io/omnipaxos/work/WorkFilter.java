@@ -2,7 +2,7 @@ package io.omnipaxos.work;
 
 import java.util.Objects;
 
-import io.omnipaxos.core.internal.shared.WorkflowTable.Selection;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.omnipaxos.work;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
 
 /** What keeps the works of a node within its heap. */

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;

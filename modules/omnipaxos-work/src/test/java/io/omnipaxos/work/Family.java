@@ -18,9 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.work.ArchiveCommand.Evict;
 import io.omnipaxos.work.ArchiveCommand.Load;
 import io.omnipaxos.work.ArchiveCommand.UseTable;

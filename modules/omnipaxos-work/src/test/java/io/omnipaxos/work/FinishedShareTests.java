@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.RunCommand.End;
 import io.omnipaxos.work.UserCommand.Start;

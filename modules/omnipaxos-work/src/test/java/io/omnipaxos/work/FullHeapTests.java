@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.WorkStatus.State;

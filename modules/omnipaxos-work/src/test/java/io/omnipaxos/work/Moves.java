@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.work.ArchiveCommand.Admit;
 import io.omnipaxos.work.ArchiveCommand.Evict;
 import io.omnipaxos.work.ArchiveCommand.Load;

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -38,6 +37,7 @@ import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.WorkStatus.State;

@@ -31,7 +31,7 @@ import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import org.jspecify.annotations.Nullable;

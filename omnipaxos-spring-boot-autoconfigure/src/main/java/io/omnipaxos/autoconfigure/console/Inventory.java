@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.inspect.HeldLocks;
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateStatus;

@@ -4,8 +4,8 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Set;
 
 import io.omnipaxos.autoconfigure.internal.SharedDirectoryException;
-import io.omnipaxos.core.internal.shared.SqlFault;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;

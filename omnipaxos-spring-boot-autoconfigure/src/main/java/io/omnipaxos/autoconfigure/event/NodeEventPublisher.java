@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.node.NodeListener;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Divergence;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

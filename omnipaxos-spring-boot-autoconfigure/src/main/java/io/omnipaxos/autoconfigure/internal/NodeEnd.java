@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -16,14 +16,14 @@ import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.spring.internal.jdbc.LogDatabase;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /** Makes an instance a learner of the logs in the application's database. */
 final class DatabaseFormation implements ClusterFormation, LogDatabase {

@@ -20,13 +20,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
-import io.omnipaxos.core.internal.shared.EntryLimit;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.spring.internal.jdbc.OpenTables;
 import io.omnipaxos.spring.internal.jdbc.OwnConnections;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
+import io.omnipaxos.support.internal.shared.EntryLimit;
 
 /** The tables in which the instances of a cluster share their logs. */
 final class SharedTables {

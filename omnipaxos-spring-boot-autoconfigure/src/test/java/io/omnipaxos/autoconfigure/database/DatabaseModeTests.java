@@ -20,13 +20,13 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.database.Shop.Seats.Book;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDatabaseAutoConfiguration;
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkStatus;
 

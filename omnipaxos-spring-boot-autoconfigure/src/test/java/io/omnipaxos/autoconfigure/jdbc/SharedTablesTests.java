@@ -6,8 +6,8 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,10 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-import io.omnipaxos.core.internal.shared.Announcements;
-import io.omnipaxos.core.internal.shared.Attendance.Line;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.Announcements;
+import io.omnipaxos.support.internal.shared.Attendance.Line;
 import io.omnipaxos.test.internal.DatabaseServer;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.Durable;

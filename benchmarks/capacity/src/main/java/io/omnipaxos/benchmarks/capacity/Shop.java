@@ -20,7 +20,7 @@ import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.Steps;

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.LogSubscription;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateStatus;

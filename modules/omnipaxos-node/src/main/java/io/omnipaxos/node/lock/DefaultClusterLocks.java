@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.inspect.HeldLocks;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.lock.Countdown.Clock;
 import io.omnipaxos.node.lock.LockTable.EndLease;
@@ -33,6 +32,7 @@ import io.omnipaxos.node.lock.LockTable.Take;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.StateUnavailableException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /** Requests locks from the cluster, and repeats the request while they are taken. */

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.LogSealedException;
 import io.omnipaxos.node.ReplicaStoppedException;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.lock.LockTable.Extend;
 import io.omnipaxos.node.lock.LockTable.Release;
 import io.omnipaxos.node.lock.LockTable.Take;
 import io.omnipaxos.node.lock.LockTable.Taken;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateUnavailableException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /** A lock that this node has requested, and holds once it was granted. */

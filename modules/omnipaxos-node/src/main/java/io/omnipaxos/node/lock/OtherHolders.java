@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /**

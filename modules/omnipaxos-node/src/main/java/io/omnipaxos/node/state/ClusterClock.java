@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.ClockAnswer;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

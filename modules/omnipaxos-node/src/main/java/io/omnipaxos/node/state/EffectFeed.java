@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.node.internal.follow.StateFollower;
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Need;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /**
  * Records in the log which events the effects of this node need, if the state does not

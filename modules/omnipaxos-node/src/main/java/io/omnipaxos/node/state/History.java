@@ -3,7 +3,7 @@ package io.omnipaxos.node.state;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Ages.Mark;
 import io.omnipaxos.node.state.internal.FewEvents;
 import org.jspecify.annotations.Nullable;

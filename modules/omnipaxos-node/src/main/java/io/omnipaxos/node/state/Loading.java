@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.storage.SnapshotData;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.Pieces;
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.log.StateKeeper;
 import org.jspecify.annotations.Nullable;
 

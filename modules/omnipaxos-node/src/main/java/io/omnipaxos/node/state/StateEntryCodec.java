@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.IntFunction;
 
-import io.omnipaxos.core.internal.copy.StateFormat;
 import io.omnipaxos.node.state.StateEntry.Cancel;
 import io.omnipaxos.node.state.StateEntry.Closed;
 import io.omnipaxos.node.state.StateEntry.Comparison;
@@ -19,6 +18,7 @@ import io.omnipaxos.node.state.StateEntry.Origin;
 import io.omnipaxos.node.state.StateEntry.Pause;
 import io.omnipaxos.node.state.StateEntry.Submission;
 import io.omnipaxos.node.state.StateEntry.TimeReset;
+import io.omnipaxos.support.internal.copy.StateFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

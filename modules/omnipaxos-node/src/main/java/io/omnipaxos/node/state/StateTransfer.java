@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateSnapshots.LogCutException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /**
  * Replaces the state of this node by that of another one, from which it fetches a

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Cancel;
 import io.omnipaxos.node.state.StateEntry.Closed;

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateStatus.Condition;
 import org.awaitility.Awaitility;

@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.EntryType;
@@ -24,6 +22,8 @@ import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.StateStatus.Condition;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.test.internal.MemoryDatabase;
 import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.AfterEach;

@@ -19,7 +19,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

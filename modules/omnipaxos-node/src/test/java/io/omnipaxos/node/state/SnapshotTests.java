@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Inventory.Reservation;
 import io.omnipaxos.node.state.Inventory.Reserve;
 import io.omnipaxos.node.state.Inventory.Restock;

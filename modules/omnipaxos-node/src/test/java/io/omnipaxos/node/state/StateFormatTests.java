@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-import io.omnipaxos.core.internal.copy.StateFormat;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateEntry.Later;
 import io.omnipaxos.node.state.StateEntry.Need;
 import io.omnipaxos.node.state.StateEntry.Origin;
 import io.omnipaxos.node.state.StateEntry.Pause;
 import io.omnipaxos.node.state.StateEntry.Submission;
+import io.omnipaxos.support.internal.copy.StateFormat;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

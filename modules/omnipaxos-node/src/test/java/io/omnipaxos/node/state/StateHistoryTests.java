@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.core.storage.SnapshotInput;
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.internal.FewEvents;
 import org.junit.jupiter.api.Tag;

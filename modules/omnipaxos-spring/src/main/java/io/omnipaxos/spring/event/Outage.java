@@ -3,9 +3,9 @@ package io.omnipaxos.spring.event;
 import java.sql.SQLException;
 
 import io.omnipaxos.core.AppendRefusedException;
-import io.omnipaxos.core.internal.shared.SqlFault;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.state.StateUnavailableException;
+import io.omnipaxos.support.internal.shared.SqlFault;
 
 import org.springframework.dao.NonTransientDataAccessResourceException;
 import org.springframework.dao.RecoverableDataAccessException;

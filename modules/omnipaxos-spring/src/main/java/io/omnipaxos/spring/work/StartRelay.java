@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.internal.DeferredStarts;

@@ -18,7 +18,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.internal.log.Room;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.spring.work.WorkTables.StartRow;

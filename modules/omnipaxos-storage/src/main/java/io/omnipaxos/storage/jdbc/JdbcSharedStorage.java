@@ -16,21 +16,21 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Announcements;
-import io.omnipaxos.core.internal.shared.Attendance;
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.Instance;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Announcements;
+import io.omnipaxos.support.internal.shared.Attendance;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * The logs of a cluster in tables that all its instances share: in PostgreSQL, MySQL,

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.SqlFault;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,10 +10,10 @@ import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
+import io.omnipaxos.support.internal.shared.SqlFault;
 
 /**
  * A connection for shared logs, on which each statement commits on its own. It is kept

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.Announcements;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Announcements;
 
 /** Announcements as notifications of PostgreSQL, whose payload is the sender's ID. */
 final class Notifications implements Announcements {

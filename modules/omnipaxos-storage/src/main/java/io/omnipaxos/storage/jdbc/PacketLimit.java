@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
 /**
  * The size of the largest statement that MySQL or MariaDB takes in a session. A driver

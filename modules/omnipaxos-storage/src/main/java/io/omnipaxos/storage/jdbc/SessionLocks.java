@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.Attendance;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Attendance;
 
 /**
  * Attendance as locks that the server releases with their session: one for each

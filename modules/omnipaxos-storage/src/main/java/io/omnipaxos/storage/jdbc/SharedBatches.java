@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Batch;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.EntryBlock;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Batch;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
 /** Appends to the table of batches, and reads it. */
 final class SharedBatches {

@@ -13,10 +13,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
 /** Creates the tables of shared logs, and checks that a database can run them. */
 final class SharedSchema {

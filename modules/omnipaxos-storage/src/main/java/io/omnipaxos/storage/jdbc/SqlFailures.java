@@ -8,10 +8,10 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Set;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.storage.internal.url.Passwords;
+import io.omnipaxos.support.internal.shared.SqlFault;
 
 /** What the storages do about a {@link SqlFault}, and how they describe it. */
 final class SqlFailures {

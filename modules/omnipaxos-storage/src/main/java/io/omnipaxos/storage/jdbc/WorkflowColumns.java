@@ -15,9 +15,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import org.jspecify.annotations.Nullable;
 
 /** How a {@link WorkflowRow} is written to the columns of its table, and read. */

@@ -5,19 +5,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 
-import io.omnipaxos.core.internal.copy.StateFormat;
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Batch;
-import io.omnipaxos.core.internal.shared.LogCursor;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.copy.StateFormat;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Batch;
+import io.omnipaxos.support.internal.shared.LogCursor;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /** A log in the copy of a shared database, which no instance uses. */
 final class CopiedLog {

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
 import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
@@ -23,6 +21,8 @@ import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
 import org.jspecify.annotations.Nullable;
 
 /**

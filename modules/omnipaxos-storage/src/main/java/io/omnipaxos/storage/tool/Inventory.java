@@ -4,13 +4,13 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.storage.internal.backup.TableUse;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * Only counts what it receives. Every source is read into one before it is copied, so

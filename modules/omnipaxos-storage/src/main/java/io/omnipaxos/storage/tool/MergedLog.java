@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.copy.Forks;
-import io.omnipaxos.core.internal.copy.LogSink;
 import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
@@ -23,6 +21,8 @@ import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredState;
+import io.omnipaxos.support.internal.copy.Forks;
+import io.omnipaxos.support.internal.copy.LogSink;
 
 /**
  * One log, as a new leader would adopt it from several storages: the longest decided

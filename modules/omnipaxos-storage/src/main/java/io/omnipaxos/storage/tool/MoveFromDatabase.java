@@ -5,13 +5,13 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /**
  * Moves the logs of a shared database to the storage of a node, where their history

@@ -6,10 +6,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import io.omnipaxos.support.internal.shared.SharedLog;
 
 /**
  * Moves the logs of one or more nodes to a shared database, where their history

@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.copy.RestoredProposals;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Lineage;
@@ -17,6 +13,10 @@ import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.copy.RestoredProposals;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 
 /**
  * Gives logs a new identity, and keeps their content and indexes. A log's identity is

@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
@@ -15,6 +13,8 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.Damage;
 import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
 
 /**
  * All logs of a node. They are open, so that no node can write them.

@@ -4,12 +4,12 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
 
-import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import io.omnipaxos.support.internal.copy.Forks;
 
 /**
  * Merges the remaining storages of a cluster into an empty one. It continues as the node

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import org.jspecify.annotations.Nullable;
 
 /**

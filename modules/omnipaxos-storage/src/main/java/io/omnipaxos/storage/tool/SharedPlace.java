@@ -5,13 +5,13 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.Instance;
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.storage.internal.backup.SharedSource;
 import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import org.jspecify.annotations.Nullable;
 
 /**

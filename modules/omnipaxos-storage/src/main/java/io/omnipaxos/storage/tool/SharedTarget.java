@@ -10,21 +10,21 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.function.ToLongFunction;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Batch;
-import io.omnipaxos.core.internal.shared.LogCursor;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Batch;
+import io.omnipaxos.support.internal.shared.LogCursor;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SqlFault;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SqlFault;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.storage.Storage;
@@ -21,6 +20,7 @@ import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import org.jspecify.annotations.Nullable;
 
 /**

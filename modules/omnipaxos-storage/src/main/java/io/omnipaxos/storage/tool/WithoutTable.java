@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.copy.StateFormat;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.storage.internal.backup.TableUse;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.copy.StateFormat;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import org.jspecify.annotations.Nullable;
 
 /**

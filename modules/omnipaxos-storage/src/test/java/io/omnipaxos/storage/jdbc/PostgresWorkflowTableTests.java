@@ -7,8 +7,8 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;

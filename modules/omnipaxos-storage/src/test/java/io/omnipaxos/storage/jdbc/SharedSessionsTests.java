@@ -19,10 +19,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.Announcements;
-import io.omnipaxos.core.internal.shared.Attendance;
-import io.omnipaxos.core.internal.shared.Attendance.Line;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.EntryType;
@@ -31,6 +27,10 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.storage.jdbc.SharedStorageTests.Kind;
+import io.omnipaxos.support.internal.shared.Announcements;
+import io.omnipaxos.support.internal.shared.Attendance;
+import io.omnipaxos.support.internal.shared.Attendance.Line;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

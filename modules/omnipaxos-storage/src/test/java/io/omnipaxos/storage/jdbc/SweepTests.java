@@ -7,11 +7,6 @@ import java.util.stream.LongStream;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.LogCursor;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
@@ -23,6 +18,11 @@ import io.omnipaxos.core.storage.StorageOp.InstallSnapshot;
 import io.omnipaxos.core.storage.StorageOp.SetDecided;
 import io.omnipaxos.core.storage.StorageOp.StageSnapshot;
 import io.omnipaxos.core.storage.StorageOp.Trim;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.LogCursor;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;

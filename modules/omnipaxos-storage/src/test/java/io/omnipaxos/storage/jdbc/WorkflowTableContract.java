@@ -10,17 +10,17 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.WorkflowRow;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
-import io.omnipaxos.core.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import static io.omnipaxos.core.internal.shared.WorkflowRow.ENDED;
-import static io.omnipaxos.core.internal.shared.WorkflowTable.IDS_AT_ONCE;
+import static io.omnipaxos.support.internal.shared.WorkflowRow.ENDED;
+import static io.omnipaxos.support.internal.shared.WorkflowTable.IDS_AT_ONCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageIdentityException;
@@ -19,6 +18,7 @@ import io.omnipaxos.storage.Storages;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

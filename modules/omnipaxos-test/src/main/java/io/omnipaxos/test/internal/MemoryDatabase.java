@@ -19,19 +19,19 @@ import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Batch;
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.Instance;
-import io.omnipaxos.core.internal.shared.LogCursor;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Batch;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.LogCursor;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
 /**
  * A shared storage in memory, with the faults of a database: statements that fail, arrive

@@ -24,9 +24,9 @@ import io.omnipaxos.http.internal.sending.PeerLink;
 import io.omnipaxos.http.internal.sending.PeerLinks;
 import io.omnipaxos.node.Transport.Peers;
 import io.omnipaxos.node.TransportHandler;
-import io.omnipaxos.node.internal.log.DaemonThread;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /**
  * Waits for each answer on a separate thread. {@link HttpClient#sendAsync} would deliver

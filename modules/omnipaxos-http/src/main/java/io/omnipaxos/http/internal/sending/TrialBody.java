@@ -7,7 +7,7 @@ import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /** A body that starts immediately, and ends after a moment. */
 final class TrialBody implements BodyPublisher {

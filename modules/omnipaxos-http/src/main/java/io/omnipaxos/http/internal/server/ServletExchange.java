@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.http.internal.receiving.StreamExchange;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;

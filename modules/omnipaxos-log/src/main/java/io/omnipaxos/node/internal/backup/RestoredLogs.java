@@ -3,10 +3,10 @@ package io.omnipaxos.node.internal.backup;
 import java.util.List;
 
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.core.internal.copy.RestoredProposals;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.support.internal.copy.RestoredProposals;
 
 /** Tells a log that an operator has restored from one that has started empty. */
 public final class RestoredLogs {

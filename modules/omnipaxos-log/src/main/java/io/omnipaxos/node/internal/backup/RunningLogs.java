@@ -11,15 +11,15 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.WritePauses;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /**
  * The logs of a running node, as the source of a copy. Writes continue during the copy.

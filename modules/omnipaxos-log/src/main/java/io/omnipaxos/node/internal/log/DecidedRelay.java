@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,6 +17,8 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.ReplicaMetrics;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Interruptions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,6 +8,7 @@ import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

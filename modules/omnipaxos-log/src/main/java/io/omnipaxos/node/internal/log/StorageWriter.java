@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageOp;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,6 +17,7 @@ import io.omnipaxos.core.storage.Overflow;
 import io.omnipaxos.core.storage.SnapshotData;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +59,7 @@ public final class TemporaryFiles implements Overflow {
 	}
 
 	/** Returns whether bytes for the directory of the system stay in the heap. */
-	static boolean areFailing() {
+	public static boolean areFailing() {
 		return failedAt.get() != null;
 	}
 

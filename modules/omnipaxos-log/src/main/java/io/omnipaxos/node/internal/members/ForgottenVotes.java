@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.omnipaxos.core.ReplicaStatus;
-import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
@@ -17,6 +16,7 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import io.omnipaxos.support.internal.copy.Forks;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

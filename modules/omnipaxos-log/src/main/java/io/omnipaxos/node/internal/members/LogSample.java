@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
@@ -16,6 +15,7 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
+import io.omnipaxos.support.internal.copy.Forks;
 
 /**
  * Some decided entries of a log, by which a peer checks that it has the same history. Of

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.support.internal.copy.Forks;
 
 /**
  * Continues all logs with this node alone, after the majority of the voters is lost

@@ -27,9 +27,9 @@ import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.internal.log.Callbacks;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
+import io.omnipaxos.support.internal.threads.Callbacks;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the changes that operators request, one after the other. Thread-safe. */

@@ -1,9 +1,9 @@
 package io.omnipaxos.node.internal.server;
 
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;

@@ -22,9 +22,9 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.internal.log.OccasionalThread;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,16 +11,16 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.Role;
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * Those who run a log: {@link Voters} that are connected to each other, or instances on a

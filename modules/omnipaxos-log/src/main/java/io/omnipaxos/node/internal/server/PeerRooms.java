@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Transport.Peers;
-import io.omnipaxos.node.internal.log.Room;
-import io.omnipaxos.node.internal.log.RoomReport;
+import io.omnipaxos.node.internal.heap.Room;
+import io.omnipaxos.node.internal.heap.RoomReport;
 
 /**
  * Asks the peers for their {@link Room}. Instances on a shared storage read each other's

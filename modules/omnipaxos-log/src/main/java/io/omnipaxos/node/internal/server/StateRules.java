@@ -8,10 +8,9 @@ import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.node.internal.log.Erasure;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.log.StateKeeper;
 import io.omnipaxos.node.internal.log.TemporaryFiles;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.support.internal.shared.Instance;
 
 /**
  * Decides which instances have ended before their leases: those that have been without a

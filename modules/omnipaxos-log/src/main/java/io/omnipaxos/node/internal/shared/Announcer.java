@@ -2,7 +2,7 @@ package io.omnipaxos.node.internal.shared;
 
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.core.internal.shared.Announcements;
+import io.omnipaxos.support.internal.shared.Announcements;
 
 /**
  * Announces the appends of this instance. While the cluster is busy, polls find them as

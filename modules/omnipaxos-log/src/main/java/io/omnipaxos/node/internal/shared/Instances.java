@@ -12,19 +12,19 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.Instance;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.internal.log.Room;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * The running instances that have a log in a shared storage. They know only what they

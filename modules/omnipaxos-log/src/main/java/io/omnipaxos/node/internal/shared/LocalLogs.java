@@ -6,14 +6,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.internal.log.MemoryLimit;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /** Opens the copies of shared logs in the memory of this instance. */
 final class LocalLogs extends StorageFactoryDecorator implements MemoryLimit {

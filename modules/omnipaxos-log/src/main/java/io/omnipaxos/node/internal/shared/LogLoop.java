@@ -18,15 +18,15 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.Anchor;
-import io.omnipaxos.core.internal.shared.Attendance;
-import io.omnipaxos.core.internal.shared.EntryLimit;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.SharedStorage.Append;
 import io.omnipaxos.core.message.Message;
+import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Attendance;
+import io.omnipaxos.support.internal.shared.EntryLimit;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
 /**
  * Appends and reads for all logs of an instance. A round has at most one commit and one

@@ -2,8 +2,8 @@ package io.omnipaxos.node.internal.shared;
 
 import java.util.Map;
 
-import io.omnipaxos.core.internal.shared.SharedLog;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.shared.SharedLog;
 
 /** The logs of a shared storage were moved to another storage, and are closed. */
 final class LogMovedException extends StorageException {

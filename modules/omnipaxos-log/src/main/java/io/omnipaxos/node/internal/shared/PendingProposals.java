@@ -7,11 +7,11 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /**
  * The proposals of this instance that it has not read back yet: consecutive ones of one

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.message.CatchUpMessage.Forked;
 import io.omnipaxos.core.message.CompactionMessage.TakeSnapshot;
 import io.omnipaxos.core.message.ElectionMessage.HeartbeatReply;
@@ -40,6 +38,8 @@ import io.omnipaxos.node.TransportHandler;
 import io.omnipaxos.node.internal.server.ClockAnswer;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * Answers a node as the only voter of its cluster would, from a storage that all

@@ -1,12 +1,12 @@
 package io.omnipaxos.node.internal.shared;
 
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.log.Pieces;
 import io.omnipaxos.node.internal.log.StateKeeper;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

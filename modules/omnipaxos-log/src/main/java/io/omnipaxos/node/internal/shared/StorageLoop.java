@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.node.internal.log.DaemonThread;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 
 /**
  * A thread that works on its own connection to the shared storage, in rounds. It retries

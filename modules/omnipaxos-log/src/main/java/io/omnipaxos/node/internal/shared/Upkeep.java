@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.omnipaxos.core.internal.shared.Announcements;
-import io.omnipaxos.core.internal.shared.Attendance;
-import io.omnipaxos.core.internal.shared.Instance;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.support.internal.shared.Announcements;
+import io.omnipaxos.support.internal.shared.Attendance;
+import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /**
  * Does what appends must not wait for: renews this instance's row, watches the other

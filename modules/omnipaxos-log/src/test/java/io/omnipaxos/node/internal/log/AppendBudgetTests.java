@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.log;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

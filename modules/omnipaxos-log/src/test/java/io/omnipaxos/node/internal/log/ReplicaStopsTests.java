@@ -10,6 +10,8 @@ import io.omnipaxos.node.FaultyStorageFactory;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.TestCluster;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;

@@ -22,6 +22,7 @@ import io.omnipaxos.node.FaultyStorageFactory;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.TestCluster;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import io.omnipaxos.test.internal.Patience;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

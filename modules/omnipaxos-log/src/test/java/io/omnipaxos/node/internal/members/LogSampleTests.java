@@ -3,9 +3,9 @@ package io.omnipaxos.node.internal.members;
 import java.util.List;
 import java.util.Map;
 
-import io.omnipaxos.core.internal.copy.Forks;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
+import io.omnipaxos.support.internal.copy.Forks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -21,12 +21,12 @@ import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.internal.log.ForgetfulTrim;
-import io.omnipaxos.node.internal.log.OccasionalThread;
 import io.omnipaxos.node.internal.log.Outbound;
 import io.omnipaxos.node.internal.log.Pulse;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaEvents;
 import io.omnipaxos.node.internal.log.ReplicaStops;
+import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -5,8 +5,8 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.omnipaxos.core.internal.shared.Instance;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.support.internal.shared.Instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

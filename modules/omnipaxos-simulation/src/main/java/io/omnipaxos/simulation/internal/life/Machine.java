@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -35,6 +34,7 @@ import io.omnipaxos.simulation.internal.network.SimulatedNetwork;
 import io.omnipaxos.storage.file.FileNodeData;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.tool.StorageTool;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 /** A machine with a server, whose process may be stopped and restarted. */
 final class Machine<S> {

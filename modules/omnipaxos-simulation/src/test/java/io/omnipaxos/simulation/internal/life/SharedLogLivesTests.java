@@ -15,7 +15,6 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
 import io.omnipaxos.core.ServerConfig;
-import io.omnipaxos.core.internal.shared.SharedStorage;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.Appended;
@@ -27,6 +26,7 @@ import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.simulation.internal.jvm.Installation;
 import io.omnipaxos.simulation.internal.jvm.Processor;
 import io.omnipaxos.simulation.internal.jvm.SimulatedProcess;
+import io.omnipaxos.support.internal.shared.SharedStorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

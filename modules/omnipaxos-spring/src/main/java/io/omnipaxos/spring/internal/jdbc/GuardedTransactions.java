@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
 import io.omnipaxos.spring.internal.jdbc.TransactionWatch.Target;
+import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

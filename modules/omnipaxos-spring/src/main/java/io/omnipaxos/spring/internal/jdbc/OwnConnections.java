@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
+import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

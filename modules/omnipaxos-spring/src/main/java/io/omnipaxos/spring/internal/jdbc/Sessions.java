@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.core.internal.shared.SqlFault;
+import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,13 +15,13 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.EntryBlock;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
 
 /** Reads a backup file once, and passes on only what its checksums have confirmed. */
 public final class BackupReader {

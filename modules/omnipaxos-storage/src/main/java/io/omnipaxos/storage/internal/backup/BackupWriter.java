@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.shared.WorkflowRow;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.EntryBlock;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 
 /** Writes a backup, which is only valid once it is {@linkplain #finish() finished}. */
 public final class BackupWriter implements LogSink {

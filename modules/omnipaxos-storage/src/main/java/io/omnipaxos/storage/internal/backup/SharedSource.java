@@ -10,23 +10,23 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.omnipaxos.core.internal.copy.LogSink;
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.shared.Batch;
-import io.omnipaxos.core.internal.shared.LogCursor;
-import io.omnipaxos.core.internal.shared.Page;
-import io.omnipaxos.core.internal.shared.SharedLog;
-import io.omnipaxos.core.internal.shared.SharedSnapshot;
-import io.omnipaxos.core.internal.shared.SharedStorage;
-import io.omnipaxos.core.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
-import io.omnipaxos.core.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.copy.LogSink;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.shared.Batch;
+import io.omnipaxos.support.internal.shared.LogCursor;
+import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.SharedLog;
+import io.omnipaxos.support.internal.shared.SharedSnapshot;
+import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 
 /**
  * The logs in a shared database, and the rows of their workflows. Instances may be

@@ -3,11 +3,11 @@ package io.omnipaxos.storage.internal.backup;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import io.omnipaxos.core.internal.copy.LogStart;
-import io.omnipaxos.core.internal.copy.StateFormat;
-import io.omnipaxos.core.internal.shared.WorkflowTable;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.copy.StateFormat;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
 
 /**
  * Finds out from logs that pass by whether workflows may have left the heap, so that
