@@ -93,6 +93,11 @@ public final class FollowOptions {
 	 * only forwards entries, for example. The health of the node then does not wait for
 	 * the listener after a start or at an unreadable entry, and operators may trim the
 	 * entries that it has processed.
+	 * <p>
+	 * Health never waits for a listener that is paused, has failed, waits for a retry, or
+	 * was added after the application was ready. It also stops waiting for one that has
+	 * not returned for six election timeouts, or ten times as long for a snapshot,
+	 * because that listener may be waiting for the node to become ready.
 	 */
 	public FollowOptions inBackground() {
 		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, true);

@@ -61,7 +61,7 @@ class GettingStartedIT {
 	void everyCommandDoesWhatThePageSays() throws IOException {
 		assumeThat(IntStream.rangeClosed(8081, 8084)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
 		Path jar = unpackedSample();
-		List<Command> page = Manual.typed(Reader.NEWCOMER, "docs/start/sample.md");
+		List<Command> page = Manual.typed(Reader.NEWCOMER, Manual.SAMPLE);
 		int build = page.indexOf(page.stream().filter((command) -> command.text().contains(".jar")).findFirst().get());
 		try (Terminal behindProxy = terminal(ABSENT_PROXY); Terminal terminal = terminal(NO_PROXY)) {
 			assertThat(page.get(0).text()).isEqualTo("./run-cluster");

@@ -22,6 +22,9 @@ final class Manual {
 	/** The directory of the whole project. */
 	static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
+	/** The last section of its page, which counts as a separate page. */
+	static final String SAMPLE = "docs/start/key-value.md#try-the-sample";
+
 	private static final Pattern BLOCK_OR_SENTENCE = Pattern
 		.compile("(?ms)^( *)```(\\w*)\n(.*?)^ *```|`((?:\\./run-cluster|mvn |curl [^`]*http|java [^`]*-jar "
 				+ "|kill [^`]*[$%]|benchmarks/run |docker |kubectl )[^`]*)`");
@@ -34,9 +37,11 @@ final class Manual {
 	/** Returns the README and the pages below {@code docs}. */
 	static List<String> pages() {
 		try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-			return Stream.concat(Stream.of(ROOT.resolve("README.md")), docs.sorted())
-				.map((page) -> ROOT.relativize(page).toString())
-				.filter((page) -> page.endsWith(".md"))
+			return Stream
+				.concat(Stream.of("README.md", SAMPLE),
+						docs.sorted()
+							.map((page) -> ROOT.relativize(page).toString())
+							.filter((page) -> page.endsWith(".md")))
 				.toList();
 		}
 		catch (IOException ex) {
@@ -47,7 +52,7 @@ final class Manual {
 	/** Returns the commands of a page in their order, without duplicates. */
 	static List<Command> commands(String page) {
 		List<Command> commands = new ArrayList<>();
-		BLOCK_OR_SENTENCE.matcher(read(ROOT.resolve(page)))
+		BLOCK_OR_SENTENCE.matcher(text(page))
 			.results()
 			.flatMap(Manual::commands)
 			.filter((command) -> commands.stream().noneMatch((known) -> known.text().equals(command.text())))
@@ -75,6 +80,11 @@ final class Manual {
 		return read(ROOT.resolve("system-tests/src/test/resources/untyped-commands.txt")).lines()
 			.filter((line) -> !line.isBlank() && !line.startsWith("#"))
 			.toList();
+	}
+
+	private static String text(String page) {
+		String[] parts = read(ROOT.resolve(page.replaceFirst("#.*", ""))).split("\n## Try the sample\n");
+		return parts[page.equals(SAMPLE) ? 1 : 0];
 	}
 
 	private static Stream<Command> commands(MatchResult found) {

@@ -27,7 +27,7 @@ class ManualTests {
 	void theCommandsOfTheReadmeAreThoseOfTheSampleAndOfTheTutorial() {
 		List<Command> readme = Manual.typed(Reader.VISITOR, "README.md");
 		assertThat(readme).hasSize(2)
-			.isSubsetOf(Manual.typed(Reader.NEWCOMER, "docs/start/sample.md"))
+			.isSubsetOf(Manual.typed(Reader.NEWCOMER, Manual.SAMPLE))
 			.isSubsetOf(Manual.typed(Reader.BUILDER, "docs/start/key-value.md"));
 	}
 

@@ -9,7 +9,7 @@ enum Reader {
 	VISITOR("README\\.md", "curl "),
 
 	/** Runs the sample: {@link GettingStartedIT}. */
-	NEWCOMER("docs/(start/sample|inside/peer-streams)\\.md", ""),
+	NEWCOMER(Manual.SAMPLE + "|docs/inside/peer-streams\\.md", ""),
 
 	/** Builds an application from the one to copy: {@link OwnApplicationIT}. */
 	LEARNER("docs/start/tutorial\\.md", ""),
@@ -22,7 +22,7 @@ enum Reader {
 			"mvn |kill |rm |java -jar target/|curl .*127.0.0.1:808[1-4]/"),
 
 	/** Has the project before the first build: {@link FreshCloneIT}. */
-	DEVELOPER("(?!docs/start/(sample|tutorial|key-value|without-spring)\\.md|docs/log/(compaction|testing))",
+	DEVELOPER("(?!docs/start/(tutorial|key-value|without-spring)\\.md|docs/log/(compaction|testing))",
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */

@@ -32,6 +32,10 @@ import org.slf4j.LoggerFactory;
  * every commit is written immediately. A database that can't guarantee durable commits is
  * used with a warning. If anything else connects to an H2 database first, call
  * {@link H2Recovery#findLastCommits(DataSource)} before that. Thread-safe.
+ * <p>
+ * A lock in the database keeps a second process with the same node ID out. That fails if
+ * a proxy closes idle sessions, or on an H2 server without admin rights. The second
+ * process then replaces the running node, whose next write fails.
  */
 public final class JdbcStorageFactory implements StorageFactory {
 
