@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.cache.CallEvictions.Eviction;
 import io.omnipaxos.cache.Misses.Miss;
-import io.omnipaxos.cache.RecentPuts.Watch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -259,7 +258,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 				if (value != null) {
 					this.values.put(key, value, miss.stamp(), digest);
 				}
-				this.evictions.get().startAnnouncing(this.freshness.puts().of(KeyId.of(this.name, key), digest));
+				this.evictions.get().startAnnouncing(this.freshness.puts().of(this.values.id(key), digest));
 			});
 	}
 
@@ -276,7 +275,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	}
 
 	private void announce(Object key, long digest) {
-		List<Put> puts = this.freshness.puts().of(KeyId.of(this.name, key), digest);
+		List<Put> puts = this.freshness.puts().of(this.values.id(key), digest);
 		if (TransactionEvictions.isInTransaction()) {
 			TransactionEvictions.add(this.evictions.get(), puts);
 		}
@@ -319,11 +318,12 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 
 	/** Of concurrent updates, it is not known which was last, so none keeps its value. */
 	private void update(Object key, Object stored, long began) {
-		Watch puts = this.values.watch(key);
-		int slot = puts.slot();
+		KeyId id = this.values.id(key);
+		int slot = id.slot();
 		this.values.outdate(key);
 		evictEverywhere(slot, (index) -> {
-			if (puts.spares(ValueDigest.NONE, began) && this.freshness.isOnlyEviction(slot, index, began)
+			if (this.freshness.puts().spare(id, ValueDigest.NONE, began)
+					&& this.freshness.isOnlyEviction(slot, index, began)
 					&& this.freshness.isFresh(Slots.ofCache(this.name), began)) {
 				this.values.put(key, stored, index + 1);
 			}

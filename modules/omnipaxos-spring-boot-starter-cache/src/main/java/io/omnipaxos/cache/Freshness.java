@@ -1,7 +1,10 @@
 package io.omnipaxos.cache;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -25,11 +28,18 @@ final class Freshness {
 
 	private final RecentPuts puts = new RecentPuts();
 
+	private final Set<StampedValues> caches = Collections.newSetFromMap(new WeakHashMap<>());
+
 	private volatile long stamp;
 
 	private volatile @Nullable Lease lease;
 
 	private final AtomicReference<@Nullable Runnable> beforeRead = new AtomicReference<>();
+
+	/** Has the stamps of a cache renewed before puts are forgotten. */
+	synchronized void register(StampedValues cache) {
+		this.caches.add(cache);
+	}
 
 	/** Has readers run an action, until one of them has completed it. */
 	void beforeNextRead(Runnable action) {
@@ -85,6 +95,10 @@ final class Freshness {
 		}
 		this.puts.add(announced, index);
 		this.stamp = index + 1;
+		if (this.puts.isFull()) {
+			this.caches.forEach((cache) -> cache.renew(index + 1));
+			this.puts.forgetOldest();
+		}
 	}
 
 	/** Any slot may have been evicted below the index. */

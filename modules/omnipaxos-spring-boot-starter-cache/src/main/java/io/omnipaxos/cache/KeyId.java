@@ -1,7 +1,7 @@
 package io.omnipaxos.cache;
 
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.function.LongPredicate;
 
 /**
  * The names by which {@linkplain Put puts} address a key. Keys of the application's own
@@ -25,10 +25,10 @@ record KeyId(long shared, long own, int hash) {
 		return Slots.ofHash(this.shared);
 	}
 
-	/** Returns the names that reach this key at an instance. */
-	LongStream names(long instance) {
-		return (this.own == this.shared) ? LongStream.of(this.shared)
-				: LongStream.of(this.shared, this.own, local(instance));
+	/** Returns whether all names that reach this key at an instance pass a test. */
+	boolean allNames(long instance, LongPredicate test) {
+		return test.test(this.shared)
+				&& (this.own == this.shared || (test.test(this.own) && test.test(local(instance))));
 	}
 
 	/**

@@ -1,135 +1,83 @@
 package io.omnipaxos.cache;
 
-import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Applies each {@link Put} to the values and loads of its key, which refer to their
- * {@linkplain Name names}. The latest puts are also kept for values that are not stored
- * yet. Forgetting one can keep such a value from being stored, but evicts nothing.
- * Thread-safe.
+ * The latest {@link Put} of each {@linkplain KeyId name of a key}. A put that is
+ * forgotten counts against all older stamps of its slot, so the values that it spares
+ * have to get new stamps first. For one writer and any readers.
  */
 final class RecentPuts {
 
-	static final int MOST = 1 << 14;
+	/** So many puts are always kept, and so many are forgotten together. */
+	static final int KEPT = 1 << 14;
 
 	/** Tells the puts of this instance from those of others. */
 	private final long sender = ThreadLocalRandom.current().nextLong();
 
-	/** A name stays as long as a value, a load or a recent put refers to it. */
-	private final Map<Name, WeakReference<Name>> names = new WeakHashMap<>();
+	private final Map<Long, Latest> byName = new ConcurrentHashMap<>();
 
-	private final Queue<Recent> oldestFirst = new ArrayDeque<>();
+	private final Queue<Latest> oldestFirst = new ArrayDeque<>();
 
-	/** For each slot, the stamp after the last put that may have been forgotten. */
-	private final long[] forgotten = new long[Slots.COUNT];
+	/** For each slot, the stamp after the last put that was forgotten. */
+	private final AtomicLongArray forgotten = new AtomicLongArray(Slots.COUNT);
+
+	/** The stamp after the last put. */
+	private volatile long end;
 
 	/** Returns what says that a key has got a value. */
 	List<Put> of(KeyId key, long digest) {
 		return key.puts(digest, this.sender);
 	}
 
-	/** Returns the names by which puts reach a key from now on. */
-	synchronized Watch watch(KeyId key) {
-		return new Watch(key.slot(),
-				key.names(this.sender).mapToObj((id) -> name(id, key.slot())).toArray(Name[]::new));
-	}
-
 	/** Applies the puts of one command. */
-	synchronized void add(List<Put> puts, long index) {
+	void add(List<Put> puts, long index) {
 		for (Iterator<Put> rest = puts.iterator(); rest.hasNext();) {
 			Put put = rest.next();
 			boolean local = put.digest() == this.sender && rest.hasNext();
-			add(name(put.key(), put.slot()), local ? rest.next().digest() : put.digest(), index);
+			long digest = local ? rest.next().digest() : put.digest();
+			Latest before = this.byName.get(put.key());
+			Latest latest = new Latest(put.key(), put.slot(), digest, index + 1,
+					(before != null) ? before.lowestFor(digest) : 0);
+			this.byName.put(put.key(), latest);
+			this.oldestFirst.add(latest);
+			this.end = index + 1;
 		}
 	}
 
-	private void add(Name name, long digest, long index) {
-		name.latest = new Latest(digest, index + 1, name.latest.lowestFor(digest));
-		this.oldestFirst.add(new Recent(name, index + 1));
-		if (this.oldestFirst.size() > MOST) {
-			Recent oldest = this.oldestFirst.remove();
-			this.forgotten[oldest.name().slot] = oldest.stamp();
+	boolean isFull() {
+		return this.oldestFirst.size() >= 2 * KEPT;
+	}
+
+	void forgetOldest() {
+		while (this.oldestFirst.size() > KEPT) {
+			Latest oldest = this.oldestFirst.remove();
+			this.forgotten.set(oldest.slot(), oldest.lowest());
+			this.byName.remove(oldest.name(), oldest);
 		}
 	}
 
-	private Name name(long id, int slot) {
-		Name created = new Name(id, slot, new Latest(ValueDigest.NONE, this.forgotten[slot], this.forgotten[slot]));
-		WeakReference<Name> known = this.names.get(created);
-		Name found = (known != null) ? known.get() : null;
-		if (found != null) {
-			return found;
-		}
-		this.names.put(created, new WeakReference<>(created));
-		return created;
+	/** Returns whether all puts of a key since a stamp are known, and had this digest. */
+	boolean spare(KeyId key, long digest, long stamp) {
+		// In this order, a put that is being forgotten is seen in at least one place.
+		return stamp >= this.end || (key.allNames(this.sender, (name) -> spare(name, digest, stamp))
+				&& stamp >= this.forgotten.get(key.slot()));
 	}
 
-	/** The puts of one key. */
-	static final class Watch {
-
-		private final int slot;
-
-		private final Name[] names;
-
-		private Watch(int slot, Name[] names) {
-			this.slot = slot;
-			this.names = names;
-		}
-
-		int slot() {
-			return this.slot;
-		}
-
-		/** Returns whether all puts since a stamp had this digest. */
-		boolean spares(long digest, long stamp) {
-			for (Name name : this.names) {
-				if (stamp < name.latest.lowestFor(digest)) {
-					return false;
-				}
-			}
-			return true;
-		}
-
-	}
-
-	/** One of the {@linkplain KeyId names of a key}, and its latest put. */
-	private static final class Name {
-
-		private final long id;
-
-		private final int slot;
-
-		private volatile Latest latest;
-
-		Name(long id, int slot, Latest latest) {
-			this.id = id;
-			this.slot = slot;
-			this.latest = latest;
-		}
-
-		@Override
-		public boolean equals(Object other) {
-			return other instanceof Name name && name.id == this.id;
-		}
-
-		@Override
-		public int hashCode() {
-			return Long.hashCode(this.id);
-		}
-
-	}
-
-	private record Recent(Name name, long stamp) {
+	private boolean spare(long name, long digest, long stamp) {
+		Latest latest = this.byName.get(name);
+		return latest == null || stamp >= latest.lowestFor(digest);
 	}
 
 	/** The lowest stamps that are fresh after a put: for other values, and equal ones. */
-	private record Latest(long digest, long lowest, long lowestIfEqual) {
+	private record Latest(long name, int slot, long digest, long lowest, long lowestIfEqual) {
 
 		long lowestFor(long other) {
 			return (other == this.digest) ? this.lowestIfEqual : this.lowest;

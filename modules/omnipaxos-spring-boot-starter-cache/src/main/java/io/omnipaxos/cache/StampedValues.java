@@ -6,7 +6,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.omnipaxos.cache.RecentPuts.Watch;
 import io.omnipaxos.cache.TransactionEvictions.Uncommitted;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +42,7 @@ final class StampedValues {
 		this.cacheSlot = Slots.ofCache(name);
 		this.local = local;
 		this.freshness = freshness;
+		freshness.register(this);
 	}
 
 	int cacheSlot() {
@@ -131,7 +131,7 @@ final class StampedValues {
 				store(stamp, value);
 			}
 			else if (value != null && caller.equals(Thread.currentThread())) {
-				putInTransaction(stamp.key(), value, stamp.began());
+				putInTransaction(stamp.key, value, stamp.began);
 			}
 			return value;
 		});
@@ -144,7 +144,7 @@ final class StampedValues {
 
 	/** Same as above, for a value that equal puts spare. */
 	void put(Object key, Object value, long began, long digest) {
-		store(new Stamp(key, watch(key), digest, began), value);
+		store(new Stamp(key, id(key), digest, began), value);
 	}
 
 	/** Stores a value for the current transaction alone, if that has evicted the key. */
@@ -164,21 +164,21 @@ final class StampedValues {
 
 	private void store(Stamp stamp, Object value) {
 		if (isHidden(stamp)) {
-			putInTransaction(stamp.key(), value, stamp.began());
+			putInTransaction(stamp.key, value, stamp.began);
 			return;
 		}
 		synchronized (this) {
 			if (!isFresh(stamp)) {
 				return;
 			}
-			Stamp old = this.stamps.get(stamp.key());
-			if (old != null && !this.local.contains(stamp.key())) {
+			Stamp old = this.stamps.get(stamp.key);
+			if (old != null && !this.local.contains(stamp.key)) {
 				// With weak keys, an equal key is another entry, which must not inherit
 				// the stamp.
-				this.local.remove(old.key());
+				this.local.remove(old.key);
 			}
-			this.local.put(stamp.key(), value);
-			this.stamps.put(stamp.key(), stamp);
+			this.local.put(stamp.key, value);
+			this.stamps.put(stamp.key, stamp);
 		}
 		if (this.stamps.size() > this.sweepAt) {
 			sweep();
@@ -188,14 +188,14 @@ final class StampedValues {
 	/** Stops serving a value, but leaves it to be replaced, which a listener is told. */
 	synchronized void outdate(Object key) {
 		this.loads.remove(key);
-		this.stamps.computeIfPresent(key, (same, old) -> old.at(-1));
+		this.stamps.computeIfPresent(key, (same, old) -> new Stamp(old.key, old.id, old.digest, -1));
 	}
 
 	/** Returns whether there was a value. */
 	synchronized boolean remove(Object key) {
 		this.loads.remove(key);
 		Stamp old = this.stamps.remove(key);
-		return this.local.remove((old != null) ? old.key() : key);
+		return this.local.remove((old != null) ? old.key : key);
 	}
 
 	/** Returns whether there was a value. */
@@ -218,9 +218,22 @@ final class StampedValues {
 		}
 	}
 
+	/**
+	 * Gives the fresh values the present stamp, which is as true of them as their own.
+	 * One that is stored meanwhile may keep its stamp, which at worst costs a miss. Takes
+	 * no lock, and calls no code of the application.
+	 */
+	void renew(long present) {
+		for (Stamp stamp : this.stamps.values()) {
+			if (stamp.began < present && isFresh(stamp)) {
+				stamp.began = present;
+			}
+		}
+	}
+
 	private synchronized void removeIfUnused(Stamp stamp) {
-		if ((!isFresh(stamp) || !this.local.contains(stamp.key())) && this.stamps.remove(stamp.key(), stamp)) {
-			this.local.remove(stamp.key());
+		if ((!isFresh(stamp) || !this.local.contains(stamp.key)) && this.stamps.remove(stamp.key, stamp)) {
+			this.local.remove(stamp.key);
 		}
 	}
 
@@ -229,11 +242,11 @@ final class StampedValues {
 	}
 
 	private Stamp stamp(Object key, long began) {
-		return new Stamp(key, watch(key), ValueDigest.NONE, began);
+		return new Stamp(key, id(key), ValueDigest.NONE, began);
 	}
 
-	Watch watch(Object key) {
-		return this.freshness.puts().watch(KeyId.of(this.name, key));
+	KeyId id(Object key) {
+		return KeyId.of(this.name, key);
 	}
 
 	private boolean mayServe(Stamp stamp) {
@@ -241,22 +254,30 @@ final class StampedValues {
 	}
 
 	private boolean isFresh(Stamp stamp) {
-		return stamp.puts().spares(stamp.digest(), stamp.began()) && this.freshness.isFresh(stamp.slot(), stamp.began())
-				&& this.freshness.isFresh(this.cacheSlot, stamp.began());
+		long began = stamp.began;
+		return this.freshness.puts().spare(stamp.id, stamp.digest, began)
+				&& this.freshness.isFresh(stamp.id.slot(), began) && this.freshness.isFresh(this.cacheSlot, began);
 	}
 
 	private boolean isHidden(Stamp stamp) {
-		return TransactionEvictions.hasEvicted(this.freshness, stamp.slot(), this.cacheSlot);
+		return TransactionEvictions.hasEvicted(this.freshness, stamp.id.slot(), this.cacheSlot);
 	}
 
-	private record Stamp(Object key, Watch puts, long digest, long began) {
+	private static final class Stamp {
 
-		int slot() {
-			return this.puts.slot();
-		}
+		private final Object key;
 
-		Stamp at(long other) {
-			return new Stamp(this.key, this.puts, this.digest, other);
+		private final KeyId id;
+
+		private final long digest;
+
+		private volatile long began;
+
+		Stamp(Object key, KeyId id, long digest, long began) {
+			this.key = key;
+			this.id = id;
+			this.digest = digest;
+			this.began = began;
 		}
 
 	}

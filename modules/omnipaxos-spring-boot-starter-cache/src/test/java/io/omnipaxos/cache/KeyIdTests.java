@@ -73,7 +73,7 @@ class KeyIdTests {
 		Freshness freshness = new Freshness();
 		RecentPuts sender = sameInstance ? freshness.puts() : new RecentPuts();
 		freshness.evicted(Put.encode(sender.of(KeyId.of("prices", put), 1)), 0);
-		return !freshness.puts().watch(KeyId.of("prices", cached)).spares(3, 0);
+		return !freshness.puts().spare(KeyId.of("prices", cached), 3, 0);
 	}
 
 	static final class Sku {

@@ -82,7 +82,7 @@ class StampedValuesTests {
 		StampedValues values = valuesWithBook();
 		values.put("pen", "old", 0);
 		announce(put("pen", 1));
-		IntStream.rangeClosed(0, RecentPuts.MOST).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
+		IntStream.range(0, 4 * RecentPuts.KEPT).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
 		assertThat(values.get("book")).isEqualTo("price");
 		assertThat(values.get("pen")).isNull();
 	}
@@ -91,12 +91,23 @@ class StampedValuesTests {
 	void valueThatAForgottenPutHasOvertakenIsNotStored() {
 		StampedValues values = valuesWithBook();
 		announce(put("pen", 1));
-		IntStream.range(0, RecentPuts.MOST).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
-		System.gc();
+		IntStream.range(0, 2 * RecentPuts.KEPT).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
+
 		values.put("pen", "old", 0);
 		assertThat(values.get("pen")).isNull();
 		values.put("pen", "new", this.freshness.stamp());
 		assertThat(values.get("pen")).isEqualTo("new");
+	}
+
+	@Test
+	void newStampsReviveNoValue() {
+		StampedValues values = valuesWithBook();
+		values.put("pen", "old", 0);
+		values.outdate("pen");
+		evict("book");
+		IntStream.range(0, 2 * RecentPuts.KEPT).forEach((key) -> announce(new Put(book(1).slot(), key, 1)));
+		assertThat(values.get("book")).isNull();
+		assertThat(values.get("pen")).isNull();
 	}
 
 	/** Release 0.0.6 takes each number for the slot of a key. */
