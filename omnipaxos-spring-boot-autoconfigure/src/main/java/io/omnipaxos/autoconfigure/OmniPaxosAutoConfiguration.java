@@ -25,6 +25,7 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -194,7 +195,7 @@ public final class OmniPaxosAutoConfiguration {
 
 		@Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
 		static ScheduledExecutorService omniPaxosScheduler() {
-			return Executors.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-ticks"));
+			return Executors.unconfigurableScheduledExecutorService(Pools.timer(DaemonThread.named("omnipaxos-ticks")));
 		}
 
 		/**

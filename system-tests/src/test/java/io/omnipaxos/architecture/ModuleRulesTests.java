@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -29,6 +31,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.accessClassesThat;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.callConstructorWhere;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethodWhere;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.dependOnClassesThat;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -205,6 +208,20 @@ class ModuleRulesTests {
 					(call) -> call.getTargetOwner().getPackageName().startsWith("java.")
 							&& call.getName().matches(".*Async|delayedExecutor")
 							&& call.getTarget().getRawParameterTypes().stream().noneMatch(type(Executor.class)))))
+			.allowEmptyShould(true)
+			.check(Project.classesOf(module));
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void onePlaceMakesThePools(String module) {
+		noClasses().that()
+			.resideOutsideOfPackages("io.omnipaxos.support..", "io.omnipaxos.test..", "io.omnipaxos.playground..",
+					"io.omnipaxos.simulation..")
+			.and()
+			.doNotHaveFullyQualifiedName("io.omnipaxos.work.TableConnection")
+			.should(callConstructorWhere(target(owner(assignableTo(ThreadPoolExecutor.class)))))
+			.orShould(callMethodWhere(target(owner(type(Executors.class))).and(target(nameMatching("new.*")))))
 			.allowEmptyShould(true)
 			.check(Project.classesOf(module));
 	}

@@ -12,6 +12,8 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.omnipaxos.http.internal.server.TimeLimit;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +31,7 @@ public final class PeerStreamServer implements AutoCloseable {
 	/** How long an unknown client may block one of these threads. */
 	private static final Duration HEADERS_LIMIT = Duration.ofSeconds(5);
 
-	private final ExecutorService threads = PeerStreams.threads("omnipaxos-headers", THREADS);
+	private final ExecutorService threads = Pools.limited(THREADS, DaemonThread.named("omnipaxos-headers"));
 
 	private final PeerStreams streams;
 

@@ -10,8 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -45,6 +43,7 @@ import io.omnipaxos.node.TransportHandler;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.FrameFormat;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,8 +138,8 @@ public final class PeerStreams implements Transport {
 		if (this.running != null) {
 			throw new IllegalStateException("The transport is already running");
 		}
-		ScheduledExecutorService executor = new ScheduledThreadPoolExecutor(1,
-				(task) -> DaemonThread.of(task, "omnipaxos-streams"), new ThreadPoolExecutor.DiscardPolicy());
+		ScheduledThreadPoolExecutor executor = Pools.timer(DaemonThread.named("omnipaxos-streams"));
+		executor.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 		PeerDirectory directory = new PeerDirectory(self, this.addresses, this.founding != null);
 		PeerCertificates certificates = new PeerCertificates(directory::certifiedAddressesOf,
 				this.security.peerNames());
@@ -245,15 +244,7 @@ public final class PeerStreams implements Transport {
 
 	/** Creates an executor whose idle threads end after a while. */
 	static ExecutorService threads(String name) {
-		return Executors.newCachedThreadPool((task) -> DaemonThread.of(task, name));
-	}
-
-	/** Same as above, with a maximum number of threads. */
-	static ExecutorService threads(String name, int most) {
-		ThreadPoolExecutor threads = new ThreadPoolExecutor(most, most, 1, TimeUnit.MINUTES,
-				new LinkedBlockingQueue<>(), (task) -> DaemonThread.of(task, name));
-		threads.allowCoreThreadTimeOut(true);
-		return threads;
+		return Pools.elastic(DaemonThread.named(name));
 	}
 
 	@Override

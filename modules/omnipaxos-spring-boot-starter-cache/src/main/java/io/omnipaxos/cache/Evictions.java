@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,13 +28,13 @@ import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.ClusterCalls;
 import io.omnipaxos.spring.internal.PersistenceContexts;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Exchanges evictions with the other instances. Thread-safe.
@@ -89,9 +88,7 @@ final class Evictions implements SmartInitializingSingleton, SmartLifecycle, Aut
 		this.waitsForOthers = waitsForOthers;
 		this.table = table;
 		this.freshness = freshness;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-caches-");
-		threads.setDaemon(true);
-		this.timer = Executors.newSingleThreadScheduledExecutor(threads);
+		this.timer = Pools.timer(DaemonThread.named("omnipaxos-caches"));
 		this.renewals = new Renewals(table, freshness, this::followed, this::repeatPending, !keepsLease);
 		this.confirmations = new Confirmations(table, exchange, this.renewals::holder);
 		this.subscription = table.followEvents(Evicted.class, 0, new Listener(), FollowOptions.DEFAULT.named("caches"));

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,10 +19,11 @@ import io.omnipaxos.messaging.Messages.JsonEvent;
 import io.omnipaxos.messaging.Presence.Connection;
 import io.omnipaxos.node.EntryCodec;
 import io.omnipaxos.node.JacksonEntryCodec;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.messaging.simp.user.SimpUserRegistry;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Announces the changes of this instance's connections, and receives those of the others.
@@ -66,9 +66,7 @@ final class PresenceExchange {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	synchronized void start() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-presence-");
-		threads.setDaemon(true);
-		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(threads);
+		ScheduledExecutorService started = Pools.timer(DaemonThread.named("omnipaxos-presence"));
 		this.timer = started;
 		this.scheduled.set(false);
 		announce(connections(), true, true);

@@ -3,16 +3,15 @@ package io.omnipaxos.session;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.session.SessionTable.Touch;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * Collects the times of accesses, and writes them once a second, so that a request that
@@ -36,9 +35,7 @@ final class Accesses implements AutoCloseable {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	Accesses(TableCalls table) {
 		this.table = table;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-sessions-");
-		threads.setDaemon(true);
-		this.timer = Executors.newSingleThreadScheduledExecutor(threads);
+		this.timer = Pools.timer(DaemonThread.named("omnipaxos-sessions"));
 		this.timer.scheduleWithFixedDelay(this::write, 1, 1, TimeUnit.SECONDS);
 	}
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -20,13 +19,14 @@ import io.omnipaxos.node.state.internal.StartIndex;
 import io.omnipaxos.session.RecentSessions.Kind;
 import io.omnipaxos.session.RecentSessions.Transition;
 import io.omnipaxos.session.SessionTable.Ended;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.session.MapSession;
 import org.springframework.session.Session;
 import org.springframework.session.events.SessionCreatedEvent;
@@ -81,9 +81,7 @@ final class SessionEvents implements EventsListener<Ended>, AutoCloseable {
 		this.codec = codec;
 		this.publisher = publisher;
 		this.started = started;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("omnipaxos-session-events-");
-		threads.setDaemon(true);
-		this.timer = Executors.newSingleThreadScheduledExecutor(threads);
+		this.timer = Pools.timer(DaemonThread.named("omnipaxos-session-events"));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

@@ -1,16 +1,16 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,8 @@ final class Threads {
 
 	private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-	private final Factories platform = new Factories(platform(false), platform(true), PLATFORM);
+	private final Factories platform = new Factories(DaemonThread.detached(NAME + "thread"),
+			DaemonThread.named(NAME + "thread"), PLATFORM);
 
 	/**
 	 * Platform threads, because steps that compute may occupy all carriers of virtual
@@ -72,14 +73,6 @@ final class Threads {
 		return (ThreadFactory) type.getMethod("factory").invoke(builder);
 	}
 
-	private static ThreadFactory platform(boolean inheriting) {
-		return (task) -> {
-			Thread thread = new Thread(null, task, NAME + "thread", 0, inheriting);
-			thread.setDaemon(true);
-			return thread;
-		};
-	}
-
 	/** Returns how many works run at the same time, and how many branches of them. */
 	int atOnce() {
 		return this.factories.atOnce();
@@ -110,8 +103,7 @@ final class Threads {
 	 * of short branches may follow each other, so they inherit nothing.
 	 */
 	ExecutorService forBranches() {
-		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(),
-				(task) -> create(this.factories.runs(), task));
+		return Pools.elastic((task) -> create(this.factories.runs(), task), Duration.ofSeconds(1));
 	}
 
 	/**

@@ -1,16 +1,15 @@
 package io.omnipaxos.autoconfigure.event;
 
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.state.Divergence;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,18 +32,13 @@ final class NodeEventPublisher implements NodeListener, Consumer<Divergence>, Di
 	private final ThreadPoolExecutor executor;
 
 	NodeEventPublisher(ApplicationEventPublisher publisher) {
-		this(publisher, NodeEventPublisher::thread);
+		this(publisher, DaemonThread.named("omnipaxos-events"));
 	}
 
 	NodeEventPublisher(ApplicationEventPublisher publisher, ThreadFactory threads) {
 		this.publisher = publisher;
-		this.executor = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING),
-				threads);
-		this.executor.allowCoreThreadTimeOut(true);
-	}
-
-	private static Thread thread(Runnable task) {
-		return DaemonThread.of(task, "omnipaxos-events");
+		this.executor = Pools.limited(1, MAX_WAITING, threads, () -> {
+		});
 	}
 
 	@Override

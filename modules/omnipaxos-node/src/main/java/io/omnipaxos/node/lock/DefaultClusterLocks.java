@@ -10,9 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -33,6 +30,7 @@ import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.StateUnavailableException;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 /** Requests locks from the cluster, and repeats the request while they are taken. */
@@ -46,8 +44,6 @@ final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 
 	private static final Duration LONGEST = Duration.ofDays(36_500);
 
-	private static final int IDLE_SECONDS = 5;
-
 	private final Replicated<LockTable> table;
 
 	private final Duration lease;
@@ -55,8 +51,7 @@ final class DefaultClusterLocks implements ClusterLocks, HeldLocks {
 	private final Clock clock;
 
 	/** Callbacks may wait on these threads, also for other locks. */
-	private final ExecutorService threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
-			new SynchronousQueue<>(), (task) -> DaemonThread.of(task, "omnipaxos-locks"));
+	private final ExecutorService threads = Pools.elastic(DaemonThread.named("omnipaxos-locks"));
 
 	/** Covers all locks without a minimum time. */
 	private final Session session;

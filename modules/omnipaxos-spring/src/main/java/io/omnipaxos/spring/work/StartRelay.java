@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.internal.DeferredStarts;
@@ -73,11 +73,7 @@ final class StartRelay {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	synchronized void start() {
-		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread own = new Thread(null, task, "omnipaxos-work-starts", 0, false);
-			own.setDaemon(true);
-			return own;
-		});
+		ScheduledExecutorService started = Pools.timer(DaemonThread.detached("omnipaxos-work-starts"));
 		started.scheduleWithFixedDelay(this::pass, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
 		started.scheduleWithFixedDelay(() -> attempt(this::removeOldSteps), 1, 60, TimeUnit.MINUTES);
 		this.thread = started;

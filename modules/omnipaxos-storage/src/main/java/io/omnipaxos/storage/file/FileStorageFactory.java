@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -26,6 +25,8 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.DirectoryProblem;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,7 +205,7 @@ public final class FileStorageFactory implements StorageFactory {
 			work.accept(logs.get(0));
 			return;
 		}
-		ExecutorService threads = Executors.newFixedThreadPool(Math.min(AT_ONCE, logs.size()));
+		ExecutorService threads = Pools.limited(AT_ONCE, DaemonThread.named("omnipaxos-files"));
 		try {
 			CompletableFuture
 				.allOf(logs.stream()

@@ -7,13 +7,14 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +25,6 @@ import org.slf4j.LoggerFactory;
 final class Housekeeper implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(Housekeeper.class);
-
-	private static final int IDLE_SECONDS = 10;
 
 	private static final int CLOSE_SECONDS = 5;
 
@@ -42,22 +41,7 @@ final class Housekeeper implements AutoCloseable {
 	 * not respond, this may never happen
 	 */
 	Housekeeper(Runnable onEnd) {
-		this.thread = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				Housekeeper::thread) {
-
-			@Override
-			protected void terminated() {
-				onEnd.run();
-			}
-
-		};
-		this.thread.allowCoreThreadTimeOut(true);
-	}
-
-	private static Thread thread(Runnable work) {
-		Thread thread = new Thread(work, "omnipaxos-files");
-		thread.setDaemon(true);
-		return thread;
+		this.thread = Pools.limited(1, Integer.MAX_VALUE, DaemonThread.named("omnipaxos-files"), onEnd);
 	}
 
 	void execute(Runnable work) {

@@ -2,15 +2,15 @@ package io.omnipaxos.storage.jdbc;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 
 /**
  * Runs database operations on threads that are never interrupted, for callers that may
@@ -18,23 +18,14 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
  */
 final class CalmThreads implements AutoCloseable {
 
-	private static final int IDLE_SECONDS = 10;
-
-	private final ThreadPoolExecutor threads;
+	private final ExecutorService threads;
 
 	CalmThreads() {
-		this(CalmThreads::thread);
+		this(DaemonThread.named("omnipaxos-calm"));
 	}
 
 	CalmThreads(ThreadFactory factory) {
-		this.threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
-				new SynchronousQueue<>(), factory);
-	}
-
-	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(task, "omnipaxos-calm");
-		thread.setDaemon(true);
-		return thread;
+		this.threads = Pools.elastic(factory);
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 
 /**
  * Limits the time that a thread waits for a connection of the JDK's web server, which has
@@ -24,8 +25,7 @@ public final class TimeLimit {
 	}
 
 	private static ScheduledThreadPoolExecutor clock() {
-		ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1,
-				(task) -> DaemonThread.of(task, "omnipaxos-time-limit"));
+		ScheduledThreadPoolExecutor clock = Pools.timer(DaemonThread.named("omnipaxos-time-limit"));
 		clock.setRemoveOnCancelPolicy(true);
 		clock.setKeepAliveTime(1, TimeUnit.MINUTES);
 		clock.allowCoreThreadTimeOut(true);

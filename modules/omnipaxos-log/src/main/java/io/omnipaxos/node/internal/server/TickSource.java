@@ -1,13 +1,13 @@
 package io.omnipaxos.node.internal.server;
 
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class TickSource {
 	void start(IntUnaryOperator onTicks) {
 		ScheduledExecutorService executor = this.given;
 		if (executor == null) {
-			executor = Executors.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-ticks"));
+			executor = Pools.timer(DaemonThread.named("omnipaxos-ticks"));
 			this.own = executor;
 		}
 		schedule(executor, onTicks, 1);

@@ -1,9 +1,9 @@
 package io.omnipaxos.support.internal.threads;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
 public final class DaemonThread {
 
 	/** Its threads end when they are idle, so that nothing has to stop it. */
-	private static final Executor POOL = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
-			new SynchronousQueue<>(), DaemonThread::ofPool);
+	private static final Executor POOL = Pools.elastic(detached("omnipaxos-task"), Duration.ofSeconds(1));
 
 	private DaemonThread() {
 	}
@@ -26,15 +25,23 @@ public final class DaemonThread {
 		return thread;
 	}
 
+	/** Returns a factory of threads that inherit the thread-locals of their creator. */
+	public static ThreadFactory named(String name) {
+		return (task) -> of(task, name);
+	}
+
+	/** Returns a factory of threads that inherit no thread-locals, such as a tenant. */
+	public static ThreadFactory detached(String name) {
+		return (task) -> {
+			Thread thread = new Thread(null, task, name, 0, false);
+			thread.setDaemon(true);
+			return thread;
+		};
+	}
+
 	/** Runs a task at once, without the caller's thread-locals, such as a tenant. */
 	public static void run(Runnable task) {
 		POOL.execute(task);
-	}
-
-	private static Thread ofPool(Runnable task) {
-		Thread thread = new Thread(null, task, "omnipaxos-task", 0, false);
-		thread.setDaemon(true);
-		return thread;
 	}
 
 	/** Returns an executor that {@linkplain #run runs} each task after a delay. */

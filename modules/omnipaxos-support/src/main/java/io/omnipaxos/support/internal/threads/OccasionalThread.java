@@ -1,10 +1,8 @@
 package io.omnipaxos.support.internal.threads;
 
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,21 +15,17 @@ public final class OccasionalThread {
 
 	private static final Logger logger = LoggerFactory.getLogger(OccasionalThread.class);
 
-	private static final int IDLE_SECONDS = 10;
-
 	private final String name;
 
 	private final ThreadPoolExecutor executor;
 
 	public OccasionalThread(String name) {
-		this(name, (task) -> DaemonThread.of(task, name));
+		this(name, DaemonThread.named(name));
 	}
 
 	OccasionalThread(String name, ThreadFactory threads) {
 		this.name = name;
-		this.executor = new ThreadPoolExecutor(1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				threads);
-		this.executor.allowCoreThreadTimeOut(true);
+		this.executor = Pools.limited(1, threads);
 	}
 
 	/**
