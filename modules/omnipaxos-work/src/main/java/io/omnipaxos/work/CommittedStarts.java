@@ -29,6 +29,8 @@ final class CommittedStarts {
 
 	private final DefaultDurableWork work;
 
+	private final Starts starts;
+
 	private final Setup setup;
 
 	private final Calls calls;
@@ -44,14 +46,15 @@ final class CommittedStarts {
 
 	private int withKeys;
 
-	CommittedStarts(DefaultDurableWork work, Setup setup, Calls calls, boolean stored) {
+	CommittedStarts(DefaultDurableWork work, Starts starts, Setup setup, Calls calls, boolean stored) {
 		this.work = work;
+		this.starts = starts;
 		this.setup = setup;
 		this.calls = calls;
 		this.stored = stored;
 	}
 
-	/** Returns a future for each start. Call it once. */
+	/** Returns a future for each start, whose callbacks must not wait. Call it once. */
 	List<CompletableFuture<Void>> submit(List<String> texts) {
 		List<CompletableFuture<Void>> passed = texts.stream()
 			.map((text) -> CompletableFuture.completedFuture(text).thenApply(Start::parse).thenCompose(this::add))
@@ -71,7 +74,7 @@ final class CommittedStarts {
 		this.withKeys += Integer.signum(method.keyLimit().most());
 		Pending pending = new Pending(start, new CompletableFuture<>());
 		this.rest.add(pending);
-		return this.calls.forCaller(pending.passed());
+		return pending.passed();
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -87,6 +90,14 @@ final class CommittedStarts {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void sendPortion(int most) {
+		List<CompletableFuture<?>> sent = this.starts.together(() -> sendFirst(most));
+		if (!this.rest.isEmpty()) {
+			this.calls.forCaller(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
+				.thenRun(this::next);
+		}
+	}
+
+	private List<CompletableFuture<?>> sendFirst(int most) {
 		List<CompletableFuture<?>> sent = new ArrayList<>();
 		long characters = 0;
 		boolean hasRoom = true;
@@ -97,10 +108,7 @@ final class CommittedStarts {
 			sent.add(send(pending.start(), hasRoom).handle((isNew, failure) -> (failure == null)
 					? pending.passed().complete(null) : pending.passed().completeExceptionally(failure)));
 		}
-		if (!this.rest.isEmpty()) {
-			this.calls.forCaller(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
-				.thenRun(this::next);
-		}
+		return sent;
 	}
 
 	private CompletableFuture<Boolean> send(Start start, boolean hasRoom) {

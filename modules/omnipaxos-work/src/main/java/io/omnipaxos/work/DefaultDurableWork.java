@@ -1,6 +1,8 @@
 package io.omnipaxos.work;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -110,12 +112,68 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	private CompletableFuture<Boolean> start(String id, boolean unused, BeanMethod method, Object argument) {
 		Names.checkId(id);
+		Start start = startOf(id, method, argument);
+		WorkTransactions transactions = this.setup.transactions;
+		if (transactions != null && transactions.isActive()) {
+			return this.calls.forCaller(defer(transactions, start, unused));
+		}
+		CompletableFuture<Boolean> started = admit(start, unused);
+		this.starts.flushIfInStep();
+		return this.calls.forCaller(started);
+	}
+
+	private Start startOf(String id, BeanMethod method, Object argument) {
 		String json = method.argument(this.setup.values, argument);
 		Map<String, String> trace = this.setup.tracing.start(id, method.name());
-		Start start = new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
+		return new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
+	}
+
+	@Override
+	public <B, A> CompletableFuture<List<String>> enqueueAll(DurableJob<B, A> job, Collection<? extends A> arguments) {
+		return enqueueAll(this.setup.referredTo(job).name(), arguments);
+	}
+
+	@Override
+	public CompletableFuture<List<String>> enqueueAll(String method, Collection<?> arguments) {
+		List<Start> all = startsOf(this.setup.method(method), arguments);
+		List<List<Start>> portions = Portions.of(all, (start) -> start.argument().length(), Portions.BYTES);
 		WorkTransactions transactions = this.setup.transactions;
-		return this.calls.forCaller((transactions != null && transactions.isActive())
-				? defer(transactions, start, unused) : admit(start, unused));
+		if (transactions != null && transactions.isActive()) {
+			portions.forEach((portion) -> deferAll(transactions, portion));
+			return CompletableFuture.completedFuture(all.stream().map(Start::id).toList());
+		}
+		CompletableFuture<List<String>> ids = new BulkStart(this.starts, this.setup, portions).submit();
+		this.starts.flushIfInStep();
+		return ids;
+	}
+
+	/** Checks all arguments before any job is stored. */
+	private List<Start> startsOf(BeanMethod method, Collection<?> arguments) {
+		List<Start> all = new ArrayList<>(arguments.size());
+		for (Object argument : arguments) {
+			try {
+				Start start = startOf(JobIds.next(), method, argument);
+				this.setup.checkSize(start);
+				all.add(start);
+			}
+			catch (IllegalArgumentException | NullPointerException ex) {
+				throw new IllegalArgumentException("No job is started, because of the argument at the index %s. %s"
+					.formatted(all.size(), ex.getMessage()), ex);
+			}
+		}
+		return all;
+	}
+
+	private void deferAll(WorkTransactions transactions, List<Start> portion) {
+		if (!admission().isBelow(Levels.ofCaller(Levels.START))) {
+			throw admission().refusalOfStart(portion.get(0).id());
+		}
+		long seen = this.starts.evictions();
+		List<String> ids = portion.stream().map(Start::id).toList();
+		transactions.deferAll(portion.stream().map(Start::text).toList(), (passed) -> ids.forEach((id) -> {
+			this.calls.add(id, passed);
+			this.starts.noteUnused(id, seen, passed);
+		}));
 	}
 
 	/** The result does not wait for the commit, because the caller may wait for it. */
@@ -144,7 +202,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	/** Submits a start whose transaction has committed. */
 	CompletableFuture<Void> startCommitted(String text) {
-		return startStored(List.of(text)).get(0);
+		return this.calls.forCaller(startStored(List.of(text)).get(0));
 	}
 
 	@Override
@@ -172,12 +230,12 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public List<CompletableFuture<Void>> startReserved(List<String> texts) {
-		return new CommittedStarts(this, this.setup, this.calls, false).submit(texts);
+		return new CommittedStarts(this, this.starts, this.setup, this.calls, false).submit(texts);
 	}
 
 	@Override
 	public List<CompletableFuture<Void>> startStored(List<String> texts) {
-		return new CommittedStarts(this, this.setup, this.calls, true).submit(texts);
+		return new CommittedStarts(this, this.starts, this.setup, this.calls, true).submit(texts);
 	}
 
 	@Override
@@ -202,7 +260,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 			this.setup.checkSize(start);
 			return this.calls.change(start.id(), () -> submit(start, new StartOrder()));
 		}
-		return unused ? admission().count(start.argument(), this.starts.submitUnused(start))
+		return unused ? admission().count(start.argument(), this.starts.submitUnused(start, new StartOrder()))
 				: submit(start, new StartOrder());
 	}
 

@@ -1,6 +1,7 @@
 package io.omnipaxos.work;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +75,31 @@ public interface DurableWork {
 	/** Starts a job or a workflow with a generated id, by the name of its method. */
 	default CompletableFuture<String> enqueue(String method, Object argument) {
 		throw unsupported();
+	}
+
+	/**
+	 * {@linkplain #enqueue(DurableJob, Object) Starts a job} for each argument, in their
+	 * order, with far fewer commands and statements than single calls need.
+	 * <p>
+	 * In a transaction of Spring, all of them start if, and only if, that commits.
+	 * Otherwise, they are stored in portions, and the first ones may run while the others
+	 * are still being stored. Wait for the future then, also in a step.
+	 * @param job reference to a method of a bean, such as {@code Receipts::send}
+	 * @param arguments any number of arguments. They are copied before this returns, so
+	 * their JSON has to fit into the heap
+	 * @return future of the ids in the order of the arguments, which completes once the
+	 * cluster or the transaction has stored all jobs. It fails as that of {@code enqueue}
+	 * does, or with a {@link PartlyEnqueuedException} if the first jobs have started
+	 * @throws IllegalArgumentException if one of the arguments can't be stored. No job is
+	 * started then
+	 */
+	default <B, A> CompletableFuture<List<String>> enqueueAll(DurableJob<B, A> job, Collection<? extends A> arguments) {
+		return idsOf(arguments.stream().map((argument) -> enqueue(job, argument)).toList());
+	}
+
+	/** Starts a job or a workflow for each argument, by the name of its method. */
+	default CompletableFuture<List<String>> enqueueAll(String method, Collection<?> arguments) {
+		return idsOf(arguments.stream().map((argument) -> enqueue(method, argument)).toList());
 	}
 
 	/** Starts a job once for each id, as {@link #start} starts a workflow. */
@@ -288,6 +314,11 @@ public interface DurableWork {
 	 * node knows.
 	 */
 	CompletableFuture<Map<State, Integer>> count();
+
+	private static CompletableFuture<List<String>> idsOf(List<CompletableFuture<String>> jobs) {
+		return CompletableFuture.allOf(jobs.toArray(CompletableFuture<?>[]::new))
+			.thenApply((stored) -> jobs.stream().map(CompletableFuture::join).toList());
+	}
 
 	private UnsupportedOperationException unsupported() {
 		return new UnsupportedOperationException("%s was written for an earlier release".formatted(getClass()));

@@ -19,15 +19,25 @@ final class StartOrder {
 		return (earlier != null) ? CompletableFuture.failedFuture(earlier) : watch(start.get());
 	}
 
-	/** A start that is refused for good holds back no other. */
 	<R> CompletableFuture<R> watch(CompletableFuture<R> start) {
 		return start.whenComplete((result, thrown) -> {
-			if (thrown != null && Failure.causes(thrown)
-				.noneMatch((cause) -> cause instanceof WorkRefusedException
-						|| cause instanceof IllegalArgumentException)) {
-				this.failure = thrown;
+			if (thrown != null) {
+				note(thrown);
 			}
 		});
+	}
+
+	/** A start that is refused for good holds back no other. */
+	void note(Throwable thrown) {
+		if (Failure.causes(thrown)
+			.noneMatch((cause) -> cause instanceof WorkRefusedException || cause instanceof IllegalArgumentException)) {
+			this.failure = thrown;
+		}
+	}
+
+	/** Returns why later starts have to fail, if they do. */
+	@Nullable Throwable failure() {
+		return this.failure;
 	}
 
 }

@@ -5,21 +5,19 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.node.internal.heap.Room;
-import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Load;
 import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;
+import io.omnipaxos.work.internal.Claimant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Starts {
 
-	private static final long PAUSE_MILLIS = 20;
-
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
 
-	private final Growth growth;
+	private final StartBatches batches;
 
 	private final Deque<Pending> waiting = new ArrayDeque<>();
 
@@ -53,7 +49,7 @@ final class Starts {
 	Starts(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
 		this.setup = setup;
-		this.growth = new Growth(table.log());
+		this.batches = new StartBatches(table, setup);
 	}
 
 	/**
@@ -78,20 +74,34 @@ final class Starts {
 	}
 
 	/** The same for an id that no other caller knows yet. */
-	CompletableFuture<Boolean> submitUnused(Start start) {
-		return submit(start, Long.MAX_VALUE, new StartOrder());
+	CompletableFuture<Boolean> submitUnused(Start start, StartOrder order) {
+		return submit(start, Long.MAX_VALUE, order);
+	}
+
+	/** Runs code that submits several starts, so that they can share a command. */
+	<R> R together(Supplier<R> submissions) {
+		return this.batches.together(submissions);
+	}
+
+	/**
+	 * A step need not wait for its starts, so they must reach the log before its result.
+	 */
+	void flushIfInStep() {
+		if (!Claimant.current().method().isEmpty()) {
+			this.batches.flush();
+		}
 	}
 
 	private CompletableFuture<Boolean> submit(Start start, long seen, StartOrder order) {
 		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
-			return orEnqueue(start, order, this.table.submit(commandOf(start, seen)));
+			return orEnqueue(start, order, this.batches.submit(commandOf(start, seen), order));
 		}
-		if (this.setup.lookups().areNeeded() || isBusy() || isBurst()) {
+		if (this.setup.lookups().areNeeded() || isBusy() || isCrowded()) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
 			return enqueue(start, order);
 		}
-		return orEnqueue(start, order, this.table.submit(commandOf(start)));
+		return orEnqueue(start, order, this.batches.submit(commandOf(start), order));
 	}
 
 	/**
@@ -99,7 +109,7 @@ final class Starts {
 	 */
 	private boolean maySkipLookup(Start start) {
 		return this.archive != null && isShort(start) && !isOrdered(start)
-				&& this.setup.room().admission().isBelow(Levels.HALF) && !isBurst();
+				&& this.setup.room().admission().isBelow(Levels.HALF);
 	}
 
 	/** Returns whether a limit lets the works of a method run one after the other. */
@@ -174,7 +184,7 @@ final class Starts {
 	private void next() {
 		List<Pending> batch = take();
 		// Otherwise, the callers that came during the node's start would keep this busy.
-		while (!batch.isEmpty() && !this.setup.lookups().areNeeded() && !isBurst()) {
+		while (!batch.isEmpty() && !this.setup.lookups().areNeeded() && !isCrowded()) {
 			batch.forEach((pending) -> pending.follow(orEnqueue(pending.start(), pending.order(), send(pending))));
 			batch = take();
 		}
@@ -188,7 +198,7 @@ final class Starts {
 		Executor callbacks = this.setup.threads.callbacks();
 		CompletableFuture.completedFuture(batch)
 			.thenCompose(this::find)
-			.thenComposeAsync((found) -> submit(batch, found), callbacks)
+			.thenComposeAsync((found) -> together(() -> submit(batch, found)), callbacks)
 			.whenCompleteAsync((submitted, failure) -> {
 				if (failure != null) {
 					batch.forEach((pending) -> pending.isNew().completeExceptionally(failure));
@@ -198,46 +208,26 @@ final class Starts {
 			}, callbacks);
 	}
 
+	/** A flood of starts is slowed down to the pace of evictions, and not refused. */
 	private CompletableFuture<Found> find(List<Pending> batch) {
 		Lookups lookups = this.setup.lookups();
-		CompletableFuture<Found> ready = new CompletableFuture<>();
-		whenThereIsRoom(batch, ready);
-		return ready.thenCompose((found) -> found.asked().isEmpty() ? CompletableFuture.completedFuture(found)
-				: lookups.ask((rows) -> rows.heads(found.asked())).thenApply(found::with));
-	}
-
-	/** A flood of starts is slowed down to the pace of evictions, and not refused. */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void whenThereIsRoom(List<Pending> batch, CompletableFuture<Found> ready) {
-		this.setup.lookups().look((works) -> {
+		return lookups.brake.pass().thenCompose((passed) -> lookups.look((works) -> {
 			this.archive = works.archive;
-			return hasToWait(works) ? Optional.<Found>empty() : Optional.of(Found.before(works, batch));
-		})
-			.thenAccept((found) -> found.ifPresentOrElse(ready::complete,
-					() -> CompletableFuture
-						.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, this.setup.threads.callbacks())
-						.execute(() -> whenThereIsRoom(batch, ready))))
-			.exceptionally((failure) -> {
-				ready.completeExceptionally(failure);
-				return null;
-			});
+			return Found.before(works, batch);
+		}))
+			.thenCompose((found) -> found.asked().isEmpty() ? CompletableFuture.completedFuture(found)
+					: lookups.ask((rows) -> rows.heads(found.asked())).thenApply(found::with));
 	}
 
-	private boolean hasToWait(WorkTable works) {
-		Room room = Room.of(this.table.log());
-		return isBurst() || (works.archive != null && works.archive.isBehind(this.setup.clock.millis())
-				&& 100 * room.used() / room.limit() >= Levels.HALF);
-	}
-
-	private boolean isBurst() {
-		return this.setup.lookups().hasTable && this.growth.isTooFast();
+	private boolean isCrowded() {
+		return this.setup.lookups().brake.mayHold();
 	}
 
 	/** A start that finds its id not loaded stays incomplete, and is tried again. */
 	private CompletableFuture<?> submit(List<Pending> batch, Found found) {
 		List<String> absent = found.asked().stream().filter((id) -> !found.methods().containsKey(id)).toList();
 		CompletableFuture<?> loaded = absent.isEmpty() ? CompletableFuture.completedFuture(true)
-				: submitCommand(new Load(found.seen(), List.of(), absent));
+				: this.table.submit(new Load(found.seen(), List.of(), absent));
 		List<CompletableFuture<?>> ends = new ArrayList<>(List.of(loaded));
 		for (Pending pending : batch) {
 			ends.add(start(pending, found)
@@ -257,11 +247,8 @@ final class Starts {
 	}
 
 	private CompletableFuture<Boolean> send(Pending pending) {
-		return pending.order().send(() -> submitCommand(commandOf(pending.start())));
-	}
-
-	private CompletableFuture<Boolean> submitCommand(Command<WorkTable, Boolean> command) {
-		return CompletableFuture.completedFuture(command).thenCompose(this.table::submit);
+		return CompletableFuture.completedFuture(pending.start())
+			.thenCompose((start) -> this.batches.submit(commandOf(start), pending.order()));
 	}
 
 	private record Pending(Start start, StartOrder order, CompletableFuture<Boolean> isNew) {

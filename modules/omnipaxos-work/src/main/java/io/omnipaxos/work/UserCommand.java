@@ -1,5 +1,7 @@
 package io.omnipaxos.work;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -25,7 +27,6 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			Work known = table.holderOf(this.id);
 			if (known == null) {
 				add(table, newWork(at), at);
-				table.history().activity.started(this.id, this.method);
 				return true;
 			}
 			checkMethod(known.method);
@@ -40,6 +41,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			table.limits.check(this.argument);
 			table.checkRoom();
 			table.add(this.id, work, at);
+			table.history().activity.started(this.id, this.method);
 		}
 
 		static Start parse(String text) {
@@ -72,6 +74,11 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 		/** Stands for a count if the id may have been used at any time. */
 		static final long UNKNOWN = -1;
 
+		/** Returns one that does the same as a start whose id has no time. */
+		static Enqueue of(Start start) {
+			return new Enqueue(start, UNKNOWN, 0, UNKNOWN);
+		}
+
 		@Override
 		public Boolean applyTo(WorkTable table, Applied at) {
 			String id = this.start.id();
@@ -88,6 +95,53 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			});
 			this.start.add(table, work, at);
 			return true;
+		}
+
+	}
+
+	/**
+	 * Applies many starts in their order, from level 8 on. Answers those that have not
+	 * started a work, in the same order.
+	 */
+	record StartAll(List<Enqueue> items) implements UserCommand<List<StartAll.Declined>> {
+
+		@Override
+		public List<Declined> applyTo(WorkTable table, Applied at) {
+			List<Declined> declined = new ArrayList<>();
+			for (int i = 0; i < this.items.size(); i++) {
+				// The seed makes the key of each work unique.
+				Applied own = new Applied(at.index(), at.time(), at.seed() + i, at.schedule());
+				try {
+					if (!this.items.get(i).applyTo(table, own)) {
+						declined.add(Declined.known(i));
+					}
+				}
+				catch (WorkRefusedException | IllegalArgumentException ex) {
+					declined.add(new Declined(i, ex.getMessage(), ex instanceof NotLoadedException));
+				}
+			}
+			return declined;
+		}
+
+		/**
+		 * A start that had no effect.
+		 *
+		 * @param item its index in the command
+		 * @param refusal the reason, or {@code null} if its work exists already
+		 */
+		record Declined(int item, @Nullable String refusal, boolean notLoaded) {
+
+			static Declined known(int item) {
+				return new Declined(item, null, false);
+			}
+
+			@Nullable WorkRefusedException toException() {
+				if (this.refusal == null) {
+					return null;
+				}
+				return this.notLoaded ? new NotLoadedException(this.refusal) : new WorkRefusedException(this.refusal);
+			}
+
 		}
 
 	}

@@ -1,5 +1,7 @@
 package io.omnipaxos.work;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -27,6 +29,21 @@ public interface WorkTransactions {
 	 * failed
 	 */
 	void defer(String start, Consumer<CompletableFuture<?>> committed);
+
+	/**
+	 * {@linkplain #defer Stores several starts}, which have to be passed on in their
+	 * order. By default, it stores one after the other.
+	 * @param committed is to be called after the commit, with a future for all of them
+	 */
+	default void deferAll(List<String> starts, Consumer<CompletableFuture<?>> committed) {
+		List<CompletableFuture<?>> passed = new ArrayList<>();
+		starts.forEach((start) -> defer(start, (one) -> {
+			passed.add(one);
+			if (passed.size() == starts.size()) {
+				committed.accept(CompletableFuture.allOf(passed.toArray(CompletableFuture<?>[]::new)));
+			}
+		}));
+	}
 
 	/**
 	 * Calls a step in a new transaction that also stores its result, unless one with this

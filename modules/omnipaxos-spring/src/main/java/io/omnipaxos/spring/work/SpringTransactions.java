@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.work;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -163,7 +164,12 @@ final class SpringTransactions implements WorkTransactions, ConnectionPool.Sourc
 
 	@Override
 	public void defer(String start, Consumer<CompletableFuture<?>> committed) {
-		TransactionStarts.current(this.outbox).add(start, committed);
+		deferAll(List.of(start), committed);
+	}
+
+	@Override
+	public void deferAll(List<String> starts, Consumer<CompletableFuture<?>> committed) {
+		TransactionStarts.current(this.outbox).add(starts, committed);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.omnipaxos.spring.work;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -41,9 +42,9 @@ final class TransactionStarts implements TransactionSynchronization {
 
 	private final String hold = (this.evicting != null) ? UUID.randomUUID().toString() : "";
 
-	private final List<Start> starts = new ArrayList<>();
+	private final List<Batch> batches = new ArrayList<>();
 
-	/** How many starts came before each savepoint. */
+	/** How many batches came before each savepoint. */
 	private final Map<Object, Integer> savepoints = new HashMap<>();
 
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -69,15 +70,16 @@ final class TransactionStarts implements TransactionSynchronization {
 		return first;
 	}
 
-	void add(String start, Consumer<CompletableFuture<?>> committed) {
-		String text = (this.evicting != null) ? this.outbox.cluster().hold(start, this.hold) : start;
+	void add(List<String> starts, Consumer<CompletableFuture<?>> committed) {
+		List<String> texts = (this.evicting != null)
+				? starts.stream().map((start) -> this.outbox.cluster().hold(start, this.hold)).toList() : starts;
 		WorkTables tables = this.outbox.tables();
-		String key = (tables != null) ? tables.addStart(text) : null;
-		this.starts.add(new Start(text, key, committed, new CompletableFuture<>()));
-		if (key != null) {
+		List<String> keys = (tables != null) ? tables.addStarts(texts) : List.of();
+		this.batches.add(new Batch(texts, keys, committed, new CompletableFuture<>()));
+		if (!keys.isEmpty()) {
 			return;
 		}
-		this.outbox.cluster().reserve(text, this.ended);
+		texts.forEach((text) -> this.outbox.cluster().reserve(text, this.ended));
 		if (this.outbox.warnedOfNoRow().compareAndSet(false, true)) {
 			logger.warn("A workflow was started in a transaction that can't store this. It starts after the commit, and"
 					+ " is lost if the node crashes just then. To avoid that, use a writing transaction of the primary"
@@ -110,13 +112,13 @@ final class TransactionStarts implements TransactionSynchronization {
 
 	@Override
 	public void savepoint(Object savepoint) {
-		this.savepoints.put(savepoint, this.starts.size());
+		this.savepoints.put(savepoint, this.batches.size());
 	}
 
 	@Override
 	public void savepointRollback(Object savepoint) {
-		int kept = Math.min(this.savepoints.getOrDefault(savepoint, 0), this.starts.size());
-		this.starts.subList(kept, this.starts.size()).removeIf((start) -> start.key() == null);
+		int kept = Math.min(this.savepoints.getOrDefault(savepoint, 0), this.batches.size());
+		this.batches.subList(kept, this.batches.size()).removeIf((batch) -> batch.key() == null);
 	}
 
 	@Override
@@ -131,7 +133,7 @@ final class TransactionStarts implements TransactionSynchronization {
 	@Override
 	public void afterCommit() {
 		committed();
-		List<String> keys = this.starts.stream().map(Start::key).filter(Objects::nonNull).toList();
+		List<String> keys = this.batches.stream().map(Batch::key).filter(Objects::nonNull).toList();
 		try {
 			this.rows = keys.isEmpty() ? Map.of() : Objects.requireNonNull(this.outbox.tables()).findStarts(keys);
 		}
@@ -144,7 +146,7 @@ final class TransactionStarts implements TransactionSynchronization {
 					+ " tenants. It starts after the commit, and is lost if the node crashes just then:"
 					+ " see docs/workflows/transactions.md");
 		}
-		with(Committed.NOTHING).forEach((start) -> start.passed().complete(true));
+		with(Committed.NOTHING).forEach((batch) -> batch.passed().complete(true));
 		passStored(with(Committed.FOR_RELAY));
 		passOnce(with(Committed.ELSEWHERE, Committed.SOMEWHERE));
 		beginWait();
@@ -155,14 +157,14 @@ final class TransactionStarts implements TransactionSynchronization {
 		// A start in another callback after the commit was too late for its row.
 		if (status == STATUS_COMMITTED && !this.ended.isDone()) {
 			committed();
-			passOnce(this.starts);
+			passOnce(this.batches);
 			beginWait();
 		}
 		end();
 		this.awaited.join();
-		for (Start start : with(Committed.ELSEWHERE, Committed.SOMEWHERE)) {
-			if (start.key() != null && start.passed().getNow(false)) {
-				Objects.requireNonNull(this.outbox.tables()).removeStartHere(start.key());
+		for (Batch batch : with(Committed.ELSEWHERE, Committed.SOMEWHERE)) {
+			if (batch.key() != null && batch.passed().getNow(false)) {
+				Objects.requireNonNull(this.outbox.tables()).removeStartsHere(batch.keys());
 			}
 		}
 	}
@@ -174,44 +176,44 @@ final class TransactionStarts implements TransactionSynchronization {
 
 	private void committed() {
 		end();
-		this.starts.forEach((start) -> start.committed().accept(start.passed()));
+		this.batches.forEach((batch) -> batch.committed().accept(batch.passed()));
 		if (this.evicting != null) {
 			this.evicting.atEnd(() -> this.outbox.cluster().release(this.hold));
 		}
 	}
 
 	/** No relay finds a start without a row either. */
-	private List<Start> with(Committed... wanted) {
+	private List<Batch> with(Committed... wanted) {
 		List<Committed> outcomes = List.of(wanted);
-		return this.starts.stream()
-			.filter((start) -> outcomes.contains((start.key() != null)
-					? this.rows.getOrDefault(start.key(), Committed.NOTHING) : Committed.ELSEWHERE))
+		return this.batches.stream()
+			.filter((batch) -> outcomes.contains((batch.key() != null)
+					? this.rows.getOrDefault(batch.key(), Committed.NOTHING) : Committed.ELSEWHERE))
 			.toList();
 	}
 
 	/** The relay may need the connection of this thread, so nothing waits for it. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void leaveRowsToRelay() {
-		List<Start> left = this.starts.stream().filter((start) -> start.key() != null).toList();
-		this.starts.removeIf((start) -> start.key() != null);
-		relay().request().thenRun(() -> left.forEach((start) -> start.passed().complete(true)));
+		List<Batch> left = this.batches.stream().filter((batch) -> batch.key() != null).toList();
+		this.batches.removeIf((batch) -> batch.key() != null);
+		relay().request().thenRun(() -> left.forEach((batch) -> batch.passed().complete(true)));
 	}
 
 	private StartRelay relay() {
 		return Objects.requireNonNull(this.outbox.relay());
 	}
 
-	private void passStored(List<Start> stored) {
-		pass(stored, this.outbox.cluster()::startStored, (start, failure) -> {
+	private void passStored(List<Batch> stored) {
+		pass(stored, this.outbox.cluster()::startStored, (batch, failure) -> {
 			if (failure == null) {
-				relay().remove(Objects.requireNonNull(start.key()));
+				batch.keys().forEach(relay()::remove);
 			}
 		});
 	}
 
 	/** No relay is known to repeat them. */
-	private void passOnce(List<Start> reserved) {
-		pass(reserved, this.outbox.cluster()::startReserved, (start, failure) -> {
+	private void passOnce(List<Batch> reserved) {
+		pass(reserved, this.outbox.cluster()::startReserved, (batch, failure) -> {
 			if (failure != null) {
 				logger.error("A workflow may not have started, although its transaction has committed", failure);
 			}
@@ -219,20 +221,27 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private static void pass(List<Start> some, Function<List<String>, List<CompletableFuture<Void>>> cluster,
-			BiConsumer<Start, @Nullable Throwable> then) {
-		Iterator<CompletableFuture<Void>> answers = cluster.apply(some.stream().map(Start::text).toList()).iterator();
-		for (Start start : some) {
-			answers.next().whenComplete((done, failure) -> {
-				then.accept(start, failure);
-				start.passed().complete(failure == null);
+	private static void pass(List<Batch> some, Function<List<String>, List<CompletableFuture<Void>>> cluster,
+			BiConsumer<Batch, @Nullable Throwable> then) {
+		if (some.isEmpty()) {
+			return;
+		}
+		Iterator<CompletableFuture<Void>> answers = cluster
+			.apply(some.stream().flatMap((batch) -> batch.texts().stream()).toList())
+			.iterator();
+		for (Batch batch : some) {
+			CompletableFuture<?>[] own = new CompletableFuture<?>[batch.texts().size()];
+			Arrays.setAll(own, (next) -> answers.next());
+			CompletableFuture.allOf(own).whenComplete((done, failure) -> {
+				then.accept(batch, failure);
+				batch.passed().complete(failure == null);
 			});
 		}
 	}
 
 	private void beginWait() {
 		this.awaited = CompletableFuture
-			.allOf(this.starts.stream().map(Start::passed).toArray(CompletableFuture<?>[]::new))
+			.allOf(this.batches.stream().map(Batch::passed).toArray(CompletableFuture<?>[]::new))
 			.completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
@@ -242,13 +251,19 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	/**
-	 * One of the starts.
+	 * Starts that were added together, so that a transaction commits all or none of them.
 	 *
-	 * @param key key of its row, if it has one
+	 * @param keys those of their rows, if they have any
 	 * @param passed whether nothing is left to pass on, once that was tried
 	 */
-	private record Start(String text, @Nullable String key, Consumer<CompletableFuture<?>> committed,
+	private record Batch(List<String> texts, List<String> keys, Consumer<CompletableFuture<?>> committed,
 			CompletableFuture<Boolean> passed) {
+
+		/** Returns the key of the row that stands for all. A relay takes it last. */
+		@Nullable String key() {
+			return this.keys.isEmpty() ? null : this.keys.get(this.keys.size() - 1);
+		}
+
 	}
 
 }

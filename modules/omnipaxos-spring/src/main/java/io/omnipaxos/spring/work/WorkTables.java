@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -174,26 +175,32 @@ final class WorkTables {
 	}
 
 	/**
-	 * Adds a start to the current transaction.
-	 * @return key of its row, or {@code null} if the transaction can't write one
+	 * Adds starts to the current transaction.
+	 * @return keys of their rows, or none if the transaction can't write any
 	 */
-	@Nullable String addStart(String start) {
+	List<String> addStarts(List<String> starts) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				|| !TransactionSynchronizationManager.hasResource(dataSource()) || !isUsable()) {
-			return null;
+			return List.of();
 		}
-		StartKeys.Position key = this.startKeys.next(System.currentTimeMillis());
+		List<String> keys = new ArrayList<>();
+		List<Object[]> rows = new ArrayList<>();
+		for (String start : starts) {
+			StartKeys.Position key = this.startKeys.next(System.currentTimeMillis());
+			keys.add(key.text());
+			rows.add(new Object[] { key.text(), this.cluster, this.process, key.millis(), ascii(start) });
+		}
 		try {
 			this.joining.executeWithoutResult((status) -> this.transactions
-				.inTransactionOfApplication((connection) -> this.jdbc.update(
+				.inTransactionOfApplication((connection) -> this.jdbc.batchUpdate(
 						"INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
 								+ " VALUES (?, ?, ?, ?, ?)",
-						key.text(), this.cluster, this.process, key.millis(), ascii(start))));
-			return key.text();
+						rows)));
+			return keys;
 		}
 		catch (IllegalTransactionStateException ex) {
 			// The transaction belongs to another manager.
-			return null;
+			return List.of();
 		}
 	}
 
@@ -234,9 +241,9 @@ final class WorkTables {
 		return "{" + String.join(",", keys) + "}";
 	}
 
-	/** Removes a start after its commit, on the connection that has written it. */
-	void removeStartHere(String key) {
-		afterCommit((connection) -> this.jdbc.update("DELETE FROM omnipaxos_work_start WHERE start_key = ?", key));
+	/** Removes starts after their commit, on the connection that has written them. */
+	void removeStartsHere(List<String> keys) {
+		afterCommit((connection) -> deleteStarts(keys));
 	}
 
 	/** The statement begins another transaction, which the manager would not end. */
@@ -300,12 +307,15 @@ final class WorkTables {
 	}
 
 	void removeStarts(List<String> keys) {
-		String delete = "DELETE FROM omnipaxos_work_start WHERE ";
 		if (!keys.isEmpty()) {
-			this.transactions
-				.run((status) -> this.transactions.isPostgreSql() ? this.jdbc.update(delete + AMONG_KEYS, arrayOf(keys))
-						: removeEach(delete + "start_key = ?", keys));
+			this.transactions.run((status) -> deleteStarts(keys));
 		}
+	}
+
+	private int deleteStarts(List<String> keys) {
+		String delete = "DELETE FROM omnipaxos_work_start WHERE ";
+		return this.transactions.isPostgreSql() ? this.jdbc.update(delete + AMONG_KEYS, arrayOf(keys))
+				: removeEach(delete + "start_key = ?", keys);
 	}
 
 	/** Calls a step, unless its transaction has committed before. */
@@ -443,9 +453,15 @@ final class WorkTables {
 	/** In JSON, other characters only occur within strings, where they can be escaped. */
 	private static String ascii(String json) {
 		StringBuilder text = new StringBuilder(json.length());
-		json.chars()
-			.forEach((unit) -> text
-				.append((unit < 0x80) ? Character.toString(unit) : "\\u" + HexFormat.of().toHexDigits((char) unit)));
+		for (int i = 0; i < json.length(); i++) {
+			char unit = json.charAt(i);
+			if (unit < 0x80) {
+				text.append(unit);
+			}
+			else {
+				text.append("\\u").append(HexFormat.of().toHexDigits(unit));
+			}
+		}
 		return text.toString();
 	}
 

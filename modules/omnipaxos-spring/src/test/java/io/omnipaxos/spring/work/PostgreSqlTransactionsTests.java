@@ -60,7 +60,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 		for (String schema : List.of(usual, tenant)) {
 			this.transactions.executeWithoutResult((status) -> {
 				this.jdbc.execute("SET search_path = " + schema);
-				found.addAll(tables.findStarts(List.of(tables.addStart("{}"))).values());
+				found.addAll(tables.findStarts(tables.addStarts(List.of("{}"))).values());
 			});
 		}
 

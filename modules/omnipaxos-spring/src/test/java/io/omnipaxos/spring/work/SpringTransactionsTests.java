@@ -25,6 +25,7 @@ import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus;
@@ -126,6 +127,20 @@ class SpringTransactionsTests {
 		Awaitility.await().until(() -> this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start").isEmpty());
 	}
 
+	@Test
+	void manyJobsStartIfAndOnlyIfTheirTransactionCommits() {
+		List<String> skus = IntStream.range(0, 520).mapToObj((number) -> "Bücher " + number).toList();
+		this.transactions.executeWithoutResult((status) -> {
+			get(this.work.enqueueAll("orders.fulfil", skus));
+			status.setRollbackOnly();
+		});
+		List<String> ids = this.transactions.execute((status) -> get(this.work.enqueueAll("orders.fulfil", skus)));
+
+		assertThat(ids).extracting((id) -> get(this.work.result(id, String.class))).isEqualTo(skus);
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 1000))).hasSameSizeAs(skus);
+		Awaitility.await().until(() -> this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start").isEmpty());
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "set", "declared", "declared and caught" })
 	void aStepHasTheIsolationThatItSetsOrItsServiceDeclaresAndTakesEffectOnce(String how) {
@@ -152,6 +167,9 @@ class SpringTransactionsTests {
 			this.jdbc.update("INSERT INTO booking VALUES ('refused')");
 			return this.work.start("refused", Orders::fulfil, "book");
 		})).isInstanceOf(WorkRefusedException.class);
+		assertThatThrownBy(
+				() -> this.transactions.execute((status) -> this.work.enqueueAll("orders.fulfil", List.of("book"))))
+			.isInstanceOf(WorkRefusedException.class);
 		assertThat(this.jdbc.queryForList("SELECT * FROM booking")).isEmpty();
 		assertThat(get(this.work.status("accepted"))).isEmpty();
 
@@ -184,11 +202,11 @@ class SpringTransactionsTests {
 			get(this.work.start("outer", Orders::fulfil, "book"));
 			nested.executeWithoutResult((inner) -> {
 				get(this.work.start("inner", Orders::fulfil, "book"));
+				get(this.work.enqueueAll("orders.fulfil", List.of("one", "two")));
 				inner.setRollbackOnly();
 			});
 		});
-		assertThat(get(this.work.status("inner"))).isEmpty();
-		assertThat(get(this.work.status("outer"))).isPresent();
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 9))).extracting(WorkStatus::id).containsExactly("outer");
 	}
 
 	@Test
@@ -376,8 +394,8 @@ class SpringTransactionsTests {
 		WorkTables local = WorkTables.of(this.manager, "shop", true);
 		assertThat(List.of(deployed, local)).allMatch(WorkTables::isUsable);
 		this.transactions.executeWithoutResult((status) -> {
-			deployed.addStart("deployed");
-			local.addStart("local");
+			deployed.addStarts(List.of("deployed"));
+			local.addStarts(List.of("local"));
 		});
 
 		assertThat(WorkTables.of(this.manager, "shop", true).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE, true))

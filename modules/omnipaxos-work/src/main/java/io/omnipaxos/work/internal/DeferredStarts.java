@@ -23,14 +23,15 @@ public interface DeferredStarts {
 
 	/**
 	 * Submits committed starts that have no rows, however full the heap is now.
-	 * @return a future for each
+	 * @return a future for each, whose callbacks must not wait
 	 */
 	List<CompletableFuture<Void>> startReserved(List<String> starts);
 
 	/**
 	 * Submits committed starts, of which those that fail will be repeated. None overtakes
 	 * an earlier one of its key.
-	 * @return a future for each. It is refused if this node lacks the method
+	 * @return a future for each, whose callbacks must not wait. It is refused if this
+	 * node lacks the method
 	 */
 	List<CompletableFuture<Void>> startStored(List<String> starts);
 

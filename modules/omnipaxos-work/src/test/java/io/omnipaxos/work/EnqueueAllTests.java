@@ -1,0 +1,222 @@
+package io.omnipaxos.work;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.node.OmniPaxosConfig;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.heap.Room;
+import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.test.internal.Timings;
+import io.omnipaxos.work.UserCommand.Enqueue;
+import io.omnipaxos.work.UserCommand.Start;
+import io.omnipaxos.work.UserCommand.StartAll;
+import io.omnipaxos.work.UserCommand.StartAll.Declined;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.omnipaxos.work.WorkCluster.answer;
+import static io.omnipaxos.work.WorkCluster.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/** Starts that share a command, because they come at once or from one call. */
+class EnqueueAllTests {
+
+	private final OmniPaxosNode node = OmniPaxosNode
+		.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1), Timings.server(new NodeId(1))))
+		.storage(new MemoryStorageFactory("data", 0))
+		.tickInterval(Timings.TICK)
+		.log(WorkRunner.log())
+		.log(ClusterLocks.log())
+		.build();
+
+	private final ReplicatedLog<?> log = this.node.log(WorkRunner.log());
+
+	private final WorkRunner runner = new WorkRunner(this.node, ClusterLocks.on(this.node));
+
+	private final DurableWork work = this.runner.work();
+
+	private final Queue<Integer> calls = new ConcurrentLinkedQueue<>();
+
+	@AfterEach
+	void stop() {
+		this.runner.stop();
+		this.node.stop(Duration.ZERO);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { FormatLevel.FIRST, FormatLevel.NEWEST })
+	void jobsRunOnceInTheOrderOfTheirKey(int level) {
+		start(level);
+		answer(this.work.pause("book"));
+		List<Integer> numbers = IntStream.range(0, 600).boxed().toList();
+		long before = this.log.indexes().decided();
+
+		List<String> ids = answer(this.work.enqueueAll(Jobs::book, numbers.stream().map(Booking::of).toList()));
+
+		assertThat(this.log.indexes().decided() - before < 100).isEqualTo(level == FormatLevel.NEWEST);
+		answer(this.work.resume("book"));
+		assertThat(ids).extracting((id) -> answer(this.work.result(id, Integer.class))).isEqualTo(numbers);
+		assertThat(this.calls).containsExactlyElementsOf(numbers);
+		assertThat(answer(this.work.enqueueAll("book", List.of()))).isEmpty();
+	}
+
+	@Test
+	void aBadArgumentIsNamedAndNoJobStarts() {
+		start(FormatLevel.NEWEST);
+		for (Object bad : Arrays.asList(null, 17, new Booking("ann", 1, "x".repeat(5 << 20)))) {
+			List<Object> arguments = new ArrayList<>(Collections.nCopies(700, Booking.of(1)));
+			arguments.set(650, bad);
+
+			assertThatIllegalArgumentException().isThrownBy(() -> this.work.enqueueAll("book", arguments))
+				.withMessageContaining("index 650");
+		}
+		assertThat(answer(this.work.list(WorkFilter.ALL, null, 1))).isEmpty();
+	}
+
+	@Test
+	void aFullHeapTellsWhichJobsHaveStarted() {
+		start(FormatLevel.NEWEST);
+		answer(this.work.pause("book"));
+		Room.of(this.log).limit(1 << 20);
+		List<Booking> bookings = Collections.nCopies(200, new Booking("ann", 1, "x".repeat(20_000)));
+
+		assertThat(failureOf(this.work.enqueueAll(Jobs::book, bookings))).hasCauseInstanceOf(WorkRefusedException.class)
+			.isInstanceOfSatisfying(PartlyEnqueuedException.class,
+					(partly) -> assertThat(answer(this.work.list(WorkFilter.ALL, null, 200))).extracting(WorkStatus::id)
+						.containsExactlyInAnyOrderElementsOf(partly.started()));
+
+		Room.of(this.log).measured("other", 1 << 20);
+		assertThat(failureOf(this.work.enqueueAll(Jobs::book, bookings))).isInstanceOf(WorkRefusedException.class);
+	}
+
+	@Test
+	void argumentsOfAnySizeAndScriptFitIntoEntries() {
+		start(FormatLevel.NEWEST);
+		List<String> texts = IntStream.range(0, 40)
+			.mapToObj((number) -> List.of("\"", "\u0001", "📚", "\uD83D").get(number % 4).repeat(50 * number * number))
+			.toList();
+
+		assertThat(answer(this.work.enqueueAll(Jobs::measure, texts)))
+			.extracting((id) -> answer(this.work.result(id, Integer.class)))
+			.isEqualTo(texts.stream().map(String::hashCode).toList());
+	}
+
+	@Test
+	void startsThatShareACommandGetTheirOwnAnswers() {
+		start(FormatLevel.NEWEST);
+		answer(this.work.enqueue("taken", Jobs::measure, "x"));
+		answer(this.work.pause("book"));
+		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+
+		// No command is applied during a query.
+		answer(WorkTable.TYPE.on(this.node)
+			.readLocal((table) -> answers.addAll(List.of("a", "b", "taken", "c", "b")
+				.stream()
+				.map((id) -> this.work.enqueue(id, Jobs::book, Booking.of(1)))
+				.toList())));
+
+		assertThat(failureOf(answers.remove(2))).isInstanceOf(WorkRefusedException.class)
+			.hasMessageContaining("'taken' already, of measure");
+		assertThat(answers).extracting(WorkCluster::answer).containsExactly(true, true, true, false);
+	}
+
+	@Test
+	void theStartsOfAStepReachTheLogBeforeItsResult() {
+		start(FormatLevel.NEWEST);
+		answer(this.work.pause("measure"));
+
+		String id = answer(this.work.enqueue(Jobs::fanOut, 20));
+
+		assertThat(answer(this.work.result(id, Integer.class))).isEqualTo(1 + 20);
+	}
+
+	@Test
+	void eachItemHasItsOwnAnswerKeyAndPositionAndMayBeRepeated() {
+		WorkTable table = new WorkTable();
+		table.formatLevel = FormatLevel.NEWEST;
+		Applied at = new Applied(1, Instant.EPOCH, 0);
+		new ArchiveCommand.UseTable().applyTo(table, at);
+		new ArchiveCommand.OpenBacklog("send").applyTo(table, at);
+		StartAll all = new StartAll(List.of(item("a", "send"), item("a", "other"), item("b", "send")));
+
+		assertThat(all.applyTo(table, at)).extracting(Declined::item).containsExactly(1);
+		assertThat(table.work("a").key).isNotEqualTo(table.work("b").key);
+		assertThat(table.work("a").position).isLessThan(table.work("b").position);
+		assertThat(all.applyTo(table, at)).hasSize(3).contains(Declined.known(0), Declined.known(2));
+
+		new ArchiveCommand.Evict(Map.of("a", table.work("a").revision()), false).applyTo(table, at);
+		assertThat(all.applyTo(table, at).get(0).toException()).isInstanceOf(NotLoadedException.class);
+	}
+
+	private static Enqueue item(String id, String method) {
+		return Enqueue.of(new Start(id, method, "1", null));
+	}
+
+	private static Throwable failureOf(CompletableFuture<?> future) {
+		return answer(future
+			.handle((result, failure) -> (failure instanceof CompletionException) ? failure.getCause() : failure));
+	}
+
+	private void start(int level) {
+		FormatLevel.of(this.log).request(level);
+		this.runner.add(new Jobs());
+		this.node.start();
+		this.runner.start();
+		patiently().until(() -> FormatLevel.of(this.log).stored().orElse(0) == level);
+	}
+
+	record Booking(String customer, int number, String note) {
+
+		static Booking of(int number) {
+			return new Booking("ann", number, "");
+		}
+
+	}
+
+	class Jobs {
+
+		@Durable(name = "book", perKey = 1, key = "customer")
+		Integer book(Booking booking) {
+			EnqueueAllTests.this.calls.add(booking.number());
+			return booking.number();
+		}
+
+		@Durable(name = "measure")
+		Integer measure(String text) {
+			return text.hashCode();
+		}
+
+		/** Returns how many works a command finds that it submits after its starts. */
+		@Durable(name = "fan out")
+		@SuppressWarnings("FutureReturnValueIgnored")
+		Integer fanOut(Integer count) {
+			IntStream.range(0, count).forEach((number) -> EnqueueAllTests.this.work.enqueue(Jobs::measure, "x"));
+			Replicated<WorkTable> table = WorkTable.TYPE.on(EnqueueAllTests.this.node);
+			return answer(table.submit(new UserCommand.Expire("none"))
+				.thenCompose((applied) -> table.readLocal((works) -> works.works().size())));
+		}
+
+	}
+
+}
