@@ -81,11 +81,9 @@ final class Archive {
 			// returns.
 			return false;
 		}
-		Gate gate = table.gates().get(work.method);
-		return !work.cancelling && work.parent == null && work.children().isEmpty()
-				&& (gate == null || !gate.queue.contains(id)) && !table.awaitingRoom.contains(id)
-				&& (work.position != null || (work.limitKey == null && work.waiting().findAny().isPresent()
-						&& !work.waitsAfterFailure()));
+		return !work.cancelling && work.parent == null && work.children().isEmpty() && !table.isQueued(id, work)
+				&& !table.awaitingRoom.contains(id) && (work.position != null || (work.limitKey == null
+						&& work.waiting().findAny().isPresent() && !work.waitsAfterFailure()));
 	}
 
 	long evictions() {

@@ -190,8 +190,9 @@ final class Attempt {
 		claimant.bind();
 		journal.stepReached = journal.hasCalled ? setup.clock.millis() : 0;
 		TimeLimit.watch(current, claimant);
-		if (!journal.isUndoing(current) && journal.needsPermit.getAndSet(false)) {
-			Objects.requireNonNull(setup.rate).await(journal, current, claimant);
+		Rate rate = journal.isUndoing(current) ? null : journal.rate.getAndSet(null);
+		if (rate != null) {
+			rate.count(journal, current, claimant);
 		}
 		return claimant;
 	}

@@ -15,23 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the rate of a method where its steps begin. The {@link Gate} admits works at that
+ * Keeps the rate of a method at format level 7. The {@link Gate} admits works at that
  * rate, but they may then wait for a thread or a connection, and would leave together. So
  * a step has one of the method's {@link Permits} from before its call until a second
  * after it.
  */
-record CallRate(Replicated<WorkTable> table, Executor executor) {
+record CallRate(Replicated<WorkTable> table, Executor executor) implements Rate {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallRate.class);
 
 	/** Nothing wakes a step when its node stops, or replaces its table by a snapshot. */
 	private static final Duration LOOK = Duration.ofSeconds(1);
 
-	/**
-	 * Waits until a step may begin.
-	 * @throws Unwind if it is not to begin any more
-	 */
-	void await(Journal journal, Branch current, Claimant step) {
+	@Override
+	public void count(Journal journal, Branch current, Claimant step) {
 		Holder run = new Holder(journal.work.id(), journal.turn);
 		step.beginWait();
 		try {

@@ -74,7 +74,7 @@ record Diagnosis(Reports reports) {
 	Optional<Origin> origin(WorkStatus status) {
 		Work work = table().work(status.id());
 		boolean active = !work.hasEnded() && work.state != State.FAILED;
-		if (table().unassigned().contains(status.id()) || table().overdue().containsKey(status.id())) {
+		if (this.reports.lacksWorker(status.id(), work) || table().overdue().containsKey(status.id())) {
 			return Optional.empty();
 		}
 		return latest(status.id(),

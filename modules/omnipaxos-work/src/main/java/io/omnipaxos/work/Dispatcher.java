@@ -1,19 +1,20 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.LongSupplier;
 
 import io.omnipaxos.work.WorkerCommand.Limit;
 import io.omnipaxos.work.internal.FairQueue;
 
 /**
- * Decides which of a worker's runs begin. It has no thread and no clock, and is not
- * thread-safe.
+ * Decides which of a worker's runs begin, and how many it has room for. It has no thread,
+ * and is not thread-safe.
  * <ul>
  * <li>Jobs without limits share {@code concurrency} slots. A free slot goes to the method
  * that runs the fewest jobs.
@@ -23,6 +24,7 @@ import io.omnipaxos.work.internal.FairQueue;
  * {@code perSecond} has {@code concurrency} of its own. So it delays no other method
  * while it waits for its rate, and long jobs can't keep it below that rate.
  * <li>Workflows, and jobs with limits, share the worker's threads in the same way.
+ * <li>A run that has waited for a second goes back to the state.
  * </ul>
  * A job frees its slot when its code returns, so the next one does not wait for a commit.
  */
@@ -34,6 +36,10 @@ final class Dispatcher {
 	/** A method gets so many threads although slow steps of others have all the rest. */
 	private static final int RESERVE = 8;
 
+	private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
+
+	private final LongSupplier nanoTime;
+
 	private final int concurrency;
 
 	private final int threads;
@@ -43,8 +49,17 @@ final class Dispatcher {
 
 	private final FairQueue<Ticket> queue = new FairQueue<>();
 
-	/** The runs that have begun, and not ended. */
-	private final Set<Ticket> running = new HashSet<>();
+	/** When each queued run was added, the oldest first. */
+	private final Map<Ticket, Long> waiting = new LinkedHashMap<>();
+
+	/** When the runs have begun that have not ended. */
+	private final Map<Ticket, Long> running = new HashMap<>();
+
+	/** When a shared slot has last become free. */
+	private long slotFreed;
+
+	/** The same for a thread. */
+	private long threadFreed;
 
 	private int takenSlots;
 
@@ -56,22 +71,27 @@ final class Dispatcher {
 	 * Creates a dispatcher.
 	 * @param jobs the limits of the methods that are jobs. All others are workflows
 	 */
-	Dispatcher(int concurrency, int threads, Collection<Limit> jobs) {
+	Dispatcher(int concurrency, int threads, Collection<Limit> jobs, LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
+		this.slotFreed = nanoTime.getAsLong() - PATIENCE;
+		this.threadFreed = this.slotFreed;
 		this.concurrency = concurrency;
 		this.threads = threads;
 		for (Limit job : jobs) {
 			int own = (job.atOnce() > 0) ? job.atOnce() : (job.perSecond() > 0) ? concurrency : 0;
-			this.jobs.put(job.method(), new Slots(own, new HashSet<>()));
+			this.jobs.put(job.method(), new Slots(own, new HashMap<>(), new Prefetch()));
 		}
 	}
 
 	/** Queues a run behind the others of its method. */
 	void add(Ticket run) {
 		this.queue.add(run.method(), run);
+		this.waiting.put(run, this.nanoTime.getAsLong());
 	}
 
 	/** Removes a run, and returns whether it was still queued. */
 	boolean remove(Ticket run) {
+		this.waiting.remove(run);
 		return this.queue.remove(run.method(), run);
 	}
 
@@ -115,9 +135,10 @@ final class Dispatcher {
 	}
 
 	private void begin(Ticket run) {
-		this.running.add(run);
+		this.waiting.remove(run);
+		this.running.put(run, this.nanoTime.getAsLong());
 		Slots slots = this.jobs.get(run.method());
-		if (slots != null && slots.ids().add(run.id()) && slots.areShared()) {
+		if (slots != null && slots.ids().put(run.id(), run) == null && slots.areShared()) {
 			this.takenSlots++;
 		}
 		if (!sharesSlots(run.method())) {
@@ -130,24 +151,70 @@ final class Dispatcher {
 	 */
 	boolean returned(String method, String id) {
 		Slots slots = this.jobs.get(method);
-		if (slots == null || !slots.ids().remove(id)) {
+		Ticket run = (slots != null) ? slots.ids().remove(id) : null;
+		if (slots == null || run == null) {
 			return false;
 		}
+		long now = this.nanoTime.getAsLong();
+		slots.prefetch().completed(run, this.running.getOrDefault(run, now), now);
 		if (slots.areShared()) {
 			this.takenSlots--;
+			this.slotFreed = now;
 		}
 		return true;
 	}
 
 	/** Frees all that a run has. It may be repeated. */
 	void end(Ticket run) {
-		if (this.running.remove(run)) {
+		if (this.running.containsKey(run)) {
 			returned(run.method(), run.id());
+			this.running.remove(run);
 			this.queue.release(run.method());
 			if (!sharesSlots(run.method())) {
 				this.takenThreads--;
+				this.threadFreed = this.nanoTime.getAsLong();
 			}
 		}
+	}
+
+	/** Removes the runs that have waited for too long, and returns them. */
+	List<Ticket> surplus() {
+		long now = this.nanoTime.getAsLong();
+		List<Ticket> surplus = this.waiting.entrySet()
+			.stream()
+			.takeWhile((run) -> now - run.getValue() >= PATIENCE)
+			.map(Map.Entry::getKey)
+			.toList();
+		surplus.forEach(this::remove);
+		return surplus;
+	}
+
+	/**
+	 * Returns how many works of a method this worker should hold. An idle method has the
+	 * room of an idle worker, so that most rooms stay the same from report to report.
+	 */
+	Room room(String method) {
+		Slots slots = this.jobs.get(method);
+		boolean shared = sharesSlots(method);
+		int all = shared ? this.concurrency : this.threads;
+		int own = (slots != null) ? slots.ids().size() : this.queue.taken(method);
+		int free = (this.queue.taken(method) + waiting(method) == 0) ? all
+				: all - (shared ? this.takenSlots : this.takenThreads);
+		int now = Math.max(own + Math.max(free, isNext(method) ? 1 : 0), shared ? 1 : RESERVE);
+		return (slots == null) ? new Room(now, 0)
+				: new Room(shared ? now : Math.min(now, slots.own()), slots.prefetch().jobs(this.nanoTime.getAsLong()));
+	}
+
+	/**
+	 * Returns whether a method would soon get a slot or a thread from one that has more.
+	 * That never holds after a return, which shows that none has become free for a
+	 * second.
+	 */
+	private boolean isNext(String method) {
+		boolean shared = sharesSlots(method);
+		return this.nanoTime.getAsLong() - (shared ? this.slotFreed : this.threadFreed) < PATIENCE
+				&& this.queue.holders()
+					.anyMatch((other) -> sharesSlots(other) == shared && load(other) > load(method) + 1);
 	}
 
 	/** Lets jobs begin without a slot, because they will only give their works back. */
@@ -171,12 +238,26 @@ final class Dispatcher {
 	}
 
 	/**
+	 * How many works of a method a worker should hold.
+	 *
+	 * @param now those that run, or could begin
+	 * @param prefetched those that would begin during the next commits
+	 */
+	record Room(int now, int prefetched) {
+
+		int total() {
+			return this.now + this.prefetched;
+		}
+
+	}
+
+	/**
 	 * The slots of one method.
 	 *
 	 * @param own how many it has, or zero if it uses the shared ones
-	 * @param ids the jobs that are in them
+	 * @param ids the jobs that are in them, by their ids
 	 */
-	private record Slots(int own, Set<String> ids) {
+	private record Slots(int own, Map<String, Ticket> ids, Prefetch prefetch) {
 
 		boolean areShared() {
 			return this.own == 0;

@@ -22,7 +22,7 @@ final class Footprint {
 	private static final int VALUE = 160;
 
 	/** A work in progress, with its place in a queue. */
-	private static final int OPEN = 720;
+	static final int OPEN = 720;
 
 	private static final int STEP = 230;
 

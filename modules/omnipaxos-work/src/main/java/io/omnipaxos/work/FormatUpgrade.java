@@ -65,6 +65,9 @@ final class FormatUpgrade {
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			table.formatLevel = Math.max(table.level(), this.level);
+			if (table.queues == null && table.level() >= Release.V0_1_0) {
+				EagerAssignment.end(table, at);
+			}
 			return null;
 		}
 

@@ -31,6 +31,7 @@ final class Gate {
 	/** Works that were admitted, and have not left since. */
 	final Set<String> running = new HashSet<>();
 
+	/** From format level 8 on, the works of a method wait in its {@link MethodQueue}. */
 	final Set<String> queue = new LinkedHashSet<>();
 
 	/**
@@ -61,12 +62,20 @@ final class Gate {
 		return this.atOnce == 0 && this.perSecond == 0 && !this.paused;
 	}
 
+	/**
+	 * Returns whether another work may run.
+	 * @param uncounted works that count against the rate in addition to the recent ones
+	 */
+	boolean hasVacancy(int uncounted) {
+		return !this.paused && (this.atOnce == 0 || this.running.size() < this.atOnce)
+				&& (this.perSecond == 0 || this.recent + uncounted < this.perSecond);
+	}
+
 	/** Returns the queued works that may run now. */
 	List<String> admit(String method, Applied at) {
 		List<String> admitted = new ArrayList<>();
 		Iterator<String> queued = this.queue.iterator();
-		while (!this.paused && queued.hasNext() && (this.atOnce == 0 || this.running.size() < this.atOnce)
-				&& (this.perSecond == 0 || this.recent + admitted.size() < this.perSecond)) {
+		while (queued.hasNext() && hasVacancy(admitted.size())) {
 			String id = queued.next();
 			queued.remove();
 			this.running.add(id);

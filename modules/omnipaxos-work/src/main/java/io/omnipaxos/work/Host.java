@@ -28,11 +28,16 @@ interface Host {
 	}
 
 	/**
-	 * Submits a command without waiting for it. It is applied before the next one, unless
-	 * it is lost.
+	 * Submits the last step of a job without waiting for it. It is applied before the end
+	 * of the job, unless it is lost.
 	 */
-	default void tellSoon(Command<WorkTable, WorkCommand.Next> command) {
-		tell(command);
+	default void tellSoon(RunCommand.Store step) {
+		tell(step);
+	}
+
+	/** Submits the end of a run until the cluster has it. */
+	default WorkCommand.Next end(RunCommand.End end) {
+		return tell(end);
 	}
 
 	/**

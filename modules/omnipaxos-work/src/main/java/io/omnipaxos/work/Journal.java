@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,10 +92,8 @@ final class Journal {
 	/** How many of its steps wait for a connection, or for the rate of the method. */
 	final AtomicInteger queuedSteps = new AtomicInteger();
 
-	/**
-	 * Whether its next step has to keep the rate of the method, as the first one does.
-	 */
-	final AtomicBoolean needsPermit = new AtomicBoolean();
+	/** Keeps the rate of the method, until the first step has taken it. */
+	final AtomicReference<@Nullable Rate> rate = new AtomicReference<>();
 
 	/** For how long its work was queued before it began. */
 	volatile long queuedMillis;
@@ -348,10 +346,10 @@ final class Journal {
 		this.work.steps().put(name, step);
 	}
 
-	/** Such a step can share its commit with the end, which does not depend on it. */
+	/** Such a step is never refused, so it can share its commit with the end. */
 	private boolean endsJob(Step step) {
 		return this.method.job() != null && !this.work.child() && step.kind() == Kind.RUN && step.isDone()
-				&& step.text() == null;
+				&& step.text() == null && this.work.argument().length() < Limits.DEFAULT.length() / 2;
 	}
 
 	static Unwind unstorable(Branch current, String name, Throwable ex) {

@@ -90,7 +90,9 @@ final class KeyLimits {
 		};
 		// Those that were started before the first worker has joined are still in their
 		// order.
-		Stream<String> early = table.unassigned().stream().filter(open);
+		Stream<String> early = Stream
+			.concat(table.unassigned().stream(), table.queues(method::equals).flatMap(MethodQueue::ids))
+			.filter(open);
 		Stream<String> all = table.works()
 			.keySet()
 			.stream()

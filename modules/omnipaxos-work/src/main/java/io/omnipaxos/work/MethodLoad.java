@@ -64,9 +64,7 @@ final class MethodLoad {
 	}
 
 	private static boolean isRunnable(WorkTable table, String id, Work work) {
-		Gate gate = table.gates().get(work.method);
-		return work.state == State.RUNNING || (gate != null && gate.queue.contains(id))
-				|| table.unassigned().contains(id) || table.awaitingRoom.contains(id);
+		return work.state == State.RUNNING || table.isQueued(id, work) || table.awaitingRoom.contains(id);
 	}
 
 	/** Only the backlog of this ancestor can hold back further children. */

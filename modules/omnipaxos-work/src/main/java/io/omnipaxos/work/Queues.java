@@ -49,7 +49,7 @@ record Queues(Reports reports) {
 	}
 
 	int instances(String method) {
-		return (int) table().workers().values().stream().filter((worker) -> worker.methods().contains(method)).count();
+		return table().workersWith(method).size();
 	}
 
 	/**
@@ -63,8 +63,7 @@ record Queues(Reports reports) {
 						.filter((backlog) -> work.since >= backlog.since())
 						.isPresent();
 		}
-		Gate gate = table().gates().get(work.method);
-		return work.position != null || (gate != null && gate.queue.contains(id))
+		return work.position != null || (table().isQueued(id, work) && !this.reports.lacksWorker(id, work))
 				|| !table().keyLimits.holders(id, work).isEmpty();
 	}
 
@@ -90,13 +89,13 @@ record Queues(Reports reports) {
 
 	private void add(Tally tally, String id, Work work) {
 		State state = this.reports.state(id, work);
-		if (state == State.RUNNING) {
+		if (state == State.RUNNING && work.worker != Work.NONE) {
 			tally.assigned.merge(work.worker, 1, Integer::sum);
 			if (queuedSince(work) < Math.min(work.since, tally.since) && isQueued(id, work)) {
 				tally.since = queuedSince(work);
 			}
 		}
-		else if (state == State.WAITING && isQueued(id, work)) {
+		else if (state == State.RUNNING || (state == State.WAITING && isQueued(id, work))) {
 			tally.queue(1,
 					(queuedSince(work) < tally.since && !isBehindWaiting(id, work)) ? queuedSince(work) : tally.since);
 		}

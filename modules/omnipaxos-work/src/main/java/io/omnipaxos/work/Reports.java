@@ -82,7 +82,7 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 	/** Returns how many works run, wait, are stuck and have failed. */
 	Map<State, Integer> count() {
 		int running = this.table.workers().values().stream().mapToInt((worker) -> worker.works().size()).sum()
-				- this.table.overdue().size();
+				- this.table.overdue().size() + this.table.queues(this.table::isOpen).mapToInt(MethodQueue::size).sum();
 		int stuck = (int) unassigned().count() + (int) stuck().count() + this.table.overdue().size();
 		int failed = this.table.failed().size();
 		int waiting = this.table.works().size() - running - stuck - failed - this.table.ended().size()
@@ -92,8 +92,11 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 
 	/** Returns the state that users see. */
 	State state(String id, Work work) {
-		if (waitsForThisNode(id)) {
-			return State.WAITING;
+		if (lacksWorker(id, work)) {
+			return this.coming.contains(work.method) ? State.WAITING : State.STUCK;
+		}
+		if (this.table.isQueued(id, work) && this.table.isOpen(work.method)) {
+			return State.RUNNING;
 		}
 		if (work.state == State.STUCK && this.table.stuck().contains(id) && !Stuck.isReached(work, this.now)) {
 			return State.WAITING;
@@ -101,13 +104,18 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		return (work.state == State.RUNNING && this.table.overdue().containsKey(id)) ? State.STUCK : work.state;
 	}
 
-	private boolean waitsForThisNode(String id) {
-		return !this.coming.isEmpty() && this.table.unassigned().contains(id)
-				&& this.coming.contains(this.table.work(id).method);
+	/** Returns whether a work could run if a worker had its method. */
+	boolean lacksWorker(String id, Work work) {
+		return (this.table.queues != null)
+				? this.table.isQueued(id, work) && this.table.workersWith(work.method).isEmpty()
+				: this.table.unassigned().contains(id);
 	}
 
 	private Stream<String> unassigned() {
-		return this.table.unassigned().stream().filter((id) -> !waitsForThisNode(id));
+		return Stream
+			.concat(this.table.unassigned().stream(),
+					this.table.queues((method) -> this.table.workersWith(method).isEmpty()).flatMap(MethodQueue::ids))
+			.filter((id) -> !this.coming.contains(this.table.work(id).method));
 	}
 
 	private Stream<String> stuck() {
@@ -172,10 +180,9 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		return switch (state) {
 			case FAILED -> this.table.failed().stream();
 			case STUCK -> Stream.concat(this.table.overdue().keySet().stream(), Stream.concat(stuck(), unassigned()));
-			case RUNNING -> this.table.workers()
-				.values()
-				.stream()
-				.flatMap((worker) -> worker.works().stream())
+			case RUNNING -> Stream
+				.concat(this.table.workers().values().stream().flatMap((worker) -> worker.works().stream()),
+						this.table.queues(this.table::isOpen).flatMap(MethodQueue::ids))
 				.filter((id) -> !this.table.overdue().containsKey(id));
 			case WAITING -> this.table.works()
 				.entrySet()
@@ -217,10 +224,10 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		if (!unread.isEmpty()) {
 			return describeUnread(unread);
 		}
-		if (waitsForThisNode(id)) {
+		if (lacksWorker(id, work) && this.coming.contains(work.method)) {
 			return "waits until this instance has started";
 		}
-		if (this.table.unassigned().contains(id)) {
+		if (lacksWorker(id, work)) {
 			return ("no node has the method %s. If it was renamed, add @Durable(name = \"%1$s\") to it."
 					+ " Instances with omnipaxos.work.run=false don't count")
 				.formatted(work.method);
@@ -238,7 +245,7 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 			return "waits for its turn, because these workflows have the same key: %.2000s".formatted(holders);
 		}
 		Gate gate = this.table.gates().get(work.method);
-		if (gate != null && gate.queue.contains(id)) {
+		if (gate != null && this.table.isQueued(id, work)) {
 			return gate.paused ? "waits until its method is resumed"
 					: "waits for its turn, because the method has a limit";
 		}

@@ -199,7 +199,7 @@ final class Run {
 		// wait for the cancellation of its child.
 		boolean stands = state == State.DONE && this.journal.method.job() != null && !this.work.child();
 		End end = new End(this.work.id(), this.journal.turn, this.journal.undoing || stands, state, outcome);
-		Next next = stands ? this.host.tell(end) : tellUnlessCancelled(end);
+		Next next = (this.journal.isCancelling() && !stands) ? Next.CANCEL : this.host.end(end);
 		if (next == Next.STOP) {
 			count(Outcome.of(state, outcome));
 		}

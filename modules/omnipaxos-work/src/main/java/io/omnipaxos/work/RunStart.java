@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param paused whether its method was paused while it was queued
  * @param hasRate whether its method has a rate
+ * @param expected whether the state counts this run against that rate
  * @param queuedSince see {@link Work#queuedSince}
  */
-record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long queuedSince,
+record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, boolean expected, long queuedSince,
 		Holds.@Nullable Hold hold) {
 
 	/** Returns {@code null} if the work has another turn by now. */
@@ -23,11 +24,12 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long 
 		}
 		Gate gate = table.gates().get(work.method);
 		return new RunStart(Objects.requireNonNull(Snapshot.of(ticket.id(), work)), ticket.turn(),
-				Next.of(table, work) == Next.PAUSE, gate != null && gate.perSecond > 0, work.queuedSince,
-				table.history().activity.holds.of(work));
+				Next.of(table, work) == Next.PAUSE, gate != null && gate.perSecond > 0,
+				table.queues(work.method::equals).anyMatch((queue) -> queue.expected.contains(ticket.id())),
+				work.queuedSince, table.history().activity.holds.of(work));
 	}
 
-	void runOn(Host host) {
+	void runOn(Host host, @Nullable Rate rate) {
 		if (this.paused) {
 			host.tell(new RunCommand.Pause(this.work.id(), this.turn, true, true));
 			return;
@@ -37,7 +39,7 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, long 
 		if (this.hold != null) {
 			this.hold.await(host.setup().clock.millis());
 		}
-		journal.needsPermit.set(this.hasRate);
+		journal.rate.set(rate);
 		journal.queuedMillis = (this.queuedSince != 0) ? Math.max(0, host.setup().clock.millis() - this.queuedSince)
 				: 0;
 		new Run(journal).run();

@@ -1,5 +1,7 @@
 package io.omnipaxos.work;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import io.omnipaxos.work.Dispatcher.Room;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +37,9 @@ final class RunThreads {
 
 	private final BiConsumer<Ticket, Throwable> onFailure;
 
+	/** Is told that a run has ended, which may have made room. */
+	private final Runnable onFinish;
+
 	/** The ends of all runs that have not ended. */
 	private final Map<Ticket, CompletableFuture<Void>> runs = new ConcurrentHashMap<>();
 
@@ -42,21 +50,29 @@ final class RunThreads {
 	 */
 	private final Set<Ticket> starting = new LinkedHashSet<>();
 
+	/** The runs that go back to the state, until that has them. */
+	private final Set<Ticket> returning = new LinkedHashSet<>();
+
+	/** How many runs of each method wait for other runs, and need no slot meanwhile. */
+	private final Map<String, Integer> following = new HashMap<>();
+
 	/** The methods of which the log has said that their jobs are queued. */
 	private final Set<String> explained = new HashSet<>();
 
 	private boolean closed;
 
-	RunThreads(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure) {
+	RunThreads(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure, Runnable onFinish) {
 		this.setup = setup;
 		this.dispatcher = new Dispatcher(setup.concurrency, setup.threads.atOnce(),
 				setup.methods.values()
 					.stream()
 					.filter((method) -> method.job() != null)
 					.map(setup.limits::limit)
-					.toList());
+					.toList(),
+				System::nanoTime);
 		this.runner = runner;
 		this.onFailure = onFailure;
+		this.onFinish = onFinish;
 	}
 
 	/**
@@ -93,8 +109,13 @@ final class RunThreads {
 			enqueue(run);
 		}
 		else {
-			before.thenRun(() -> enqueue(run)).thenRun(this::dispatch);
+			countFollowing(run, 1);
+			before.thenRun(() -> countFollowing(run, -1)).thenRun(() -> enqueue(run)).thenRun(this::dispatch);
 		}
+	}
+
+	private synchronized void countFollowing(Ticket run, int change) {
+		this.following.merge(run.method(), change, Integer::sum);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -177,6 +198,7 @@ final class RunThreads {
 		}
 		end(run, null);
 		dispatch();
+		this.onFinish.run();
 	}
 
 	/** Returns whether a run had not begun. If so, the caller has to {@link #end} it. */
@@ -189,6 +211,9 @@ final class RunThreads {
 	}
 
 	void end(Ticket run, @Nullable Throwable failure) {
+		synchronized (this) {
+			this.returning.remove(run);
+		}
 		CompletableFuture<Void> over = this.runs.remove(run);
 		if (over != null) {
 			over.complete(null);
@@ -196,6 +221,17 @@ final class RunThreads {
 		if (failure != null) {
 			this.onFailure.accept(run, failure);
 		}
+	}
+
+	/** Returns the runs that are to go back to the state, until the caller ends them. */
+	synchronized List<Ticket> surplus() {
+		this.returning.addAll(this.dispatcher.surplus());
+		return List.copyOf(this.returning);
+	}
+
+	synchronized Room room(String method) {
+		Room room = this.dispatcher.room(method);
+		return new Room(room.now() + this.following.getOrDefault(method, 0), room.prefetched());
 	}
 
 	/** Returns how many runs of a method wait for a thread. */
@@ -208,14 +244,18 @@ final class RunThreads {
 		return this.dispatcher.queued(most);
 	}
 
-	/** Says once for each method which setting its jobs wait for. */
-	synchronized void explainQueues() {
-		for (Ticket first : queued(1)) {
-			if (this.dispatcher.lacksSlot(first.method()) && this.explained.add(first.method())) {
+	/**
+	 * Says once for each method which setting its jobs wait for.
+	 * @param inState tells which methods have works that wait in the state
+	 */
+	synchronized void explainQueues(Predicate<String> inState) {
+		for (String method : this.setup.offered().keySet()) {
+			if (this.dispatcher.lacksSlot(method) && (waiting(method) > 0 || inState.test(method))
+					&& this.explained.add(method)) {
 				logger.info(
 						"Jobs of '{}' are queued, because this instance runs {} jobs at a time. To run more, raise"
 								+ " omnipaxos.work.concurrency, or give the method its own limit with atOnce",
-						first.method(), this.setup.concurrency);
+						method, this.setup.concurrency);
 			}
 		}
 	}
@@ -225,7 +265,10 @@ final class RunThreads {
 		List<Ticket> dropped;
 		synchronized (this) {
 			this.dispatcher.drain();
-			dropped = (this.starting.isEmpty() ? queued(most) : this.starting).stream().limit(most).toList();
+			dropped = Stream.of(this.starting, this.returning, queued(most))
+				.flatMap(Collection::stream)
+				.limit(most)
+				.toList();
 			dropped.forEach(this::withdraw);
 		}
 		dropped.forEach((run) -> end(run, null));
@@ -242,7 +285,7 @@ final class RunThreads {
 		List<Ticket> dropped;
 		synchronized (this) {
 			this.closed = true;
-			dropped = queued(Integer.MAX_VALUE);
+			dropped = Stream.concat(this.returning.stream(), queued(Integer.MAX_VALUE).stream()).toList();
 			dropped.forEach(this::withdraw);
 		}
 		dropped.forEach((run) -> end(run, null));

@@ -78,6 +78,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final RunThreads runs;
 
+	private final Reporter reporter;
+
 	private final Upkeep upkeep;
 
 	private final CancelledJobs cancelled;
@@ -111,7 +113,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.results = results;
 		this.ended = ended;
 		this.worker = worker;
-		this.runs = new RunThreads(setup, this::run, this::failed);
+		this.runs = new RunThreads(setup, this::run, this::failed, this::report);
+		this.reporter = new Reporter(table, setup, worker, this.runs);
 		this.upkeep = new Upkeep(table, setup, worker, this.runs);
 		this.cancelled = new CancelledJobs(table, setup, worker, this.runs, this::run);
 		this.release = new ReleaseCheck(table, this, worker);
@@ -209,6 +212,9 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			}
 		});
 		this.table.readLocal(this::own).join().forEach(this.runs::add);
+		if (this.table.readLocal((works) -> works.queues != null).join()) {
+			this.reporter.open();
+		}
 		// At the start, and when a worker has gone that may have had another release.
 		if (this.workers.isEmpty() || !workers.keySet().containsAll(this.workers.keySet())) {
 			this.release.request();
@@ -277,6 +283,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				watchProcesses();
 			}
 		});
+		report();
 		this.upkeep.run();
 		this.cancelled.tick();
 		this.release.retry();
@@ -290,6 +297,10 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				this.incomplete = true;
 			}
 		}
+	}
+
+	private void report() {
+		this.reporter.send();
 	}
 
 	private void unwatch(long other) {
@@ -314,7 +325,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		try {
 			RunStart start = this.<@Nullable RunStart>readLocal((table) -> RunStart.of(assigned, table));
 			if (start != null && isHeld()) {
-				start.runOn(this);
+				start.runOn(this, rateOf(start));
 			}
 		}
 		catch (Unwind ex) {
@@ -326,8 +337,20 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		}
 	}
 
+	/** A work that the state has not counted was handed out before it had to. */
+	private @Nullable Rate rateOf(RunStart start) {
+		if (start.expected()) {
+			return (journal, branch, step) -> this.reporter.countCall(start.work().id(), start.turn(), step);
+		}
+		return start.hasRate() ? new CallRate(this.table, this.setup.threads.callbacks()) : null;
+	}
+
 	@Override
 	public <R extends @Nullable Object> R tell(Command<WorkTable, R> command) {
+		if (command instanceof RunCommand.Pause) {
+			// Otherwise its call would count against the rate from now on.
+			report();
+		}
 		return ask(() -> this.table.submit(command));
 	}
 
@@ -348,10 +371,15 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
-	public void tellSoon(Command<WorkTable, WorkCommand.Next> command) {
-		if (this.table.submit(command).isCompletedExceptionally()) {
-			tell(command);
+	public void tellSoon(RunCommand.Store step) {
+		if (!this.reporter.offer(step) && this.table.submit(step).isCompletedExceptionally()) {
+			tell(step);
 		}
+	}
+
+	@Override
+	public WorkCommand.Next end(RunCommand.End end) {
+		return ask(() -> this.reporter.submit(end));
 	}
 
 	@Override
@@ -436,6 +464,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		}
 		finally {
 			this.events.close();
+			this.reporter.close();
 			this.others.keySet().forEach(this::unwatch);
 			this.runs.close();
 			this.lock.close();

@@ -79,9 +79,6 @@ final class Setup {
 
 	volatile MethodLimits limits = MethodLimits.DECLARED;
 
-	/** Absent for runs without a node. */
-	volatile @Nullable CallRate rate;
-
 	final EndedJobs endedJobs = new EndedJobs();
 
 	final RetryWarnings retryWarnings = new RetryWarnings();

@@ -1,15 +1,11 @@
 package io.omnipaxos.work;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.RunCommand.Pause;
 import io.omnipaxos.work.WorkerCommand.Limit;
 import io.omnipaxos.work.WorkerCommand.LimitKeys;
 import org.slf4j.Logger;
@@ -23,8 +19,6 @@ final class Upkeep {
 	/** Results must not wait for the reports of thousands of slow steps. */
 	private static final int MAX_REPORTS = 200;
 
-	private static final int MAX_SHARED = 2000;
-
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
@@ -35,6 +29,8 @@ final class Upkeep {
 
 	private final Reprieves reprieves;
 
+	private final Rebalancer rebalancer;
+
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs) {
@@ -43,6 +39,7 @@ final class Upkeep {
 		this.worker = worker;
 		this.runs = runs;
 		this.reprieves = new Reprieves(table, setup, worker);
+		this.rebalancer = new Rebalancer(table, setup, worker, runs);
 	}
 
 	/** Sets the limits of the methods of this node. */
@@ -66,13 +63,11 @@ final class Upkeep {
 		if (!this.last.isDone()) {
 			return;
 		}
-		this.runs.explainQueues();
 		List<CompletableFuture<?>> tasks = new ArrayList<>();
 		tasks.add(noticeCancellations());
-		tasks.add(share());
+		tasks.add(explainQueues());
 		tasks.add(reportBacklog());
-		tasks.add(this.table.readLocal((works) -> works.history().activity.permits.reclaim(works, System.nanoTime())));
-		tasks.add(throttle());
+		tasks.add(this.rebalancer.tick());
 		tasks.add(this.reprieves.update());
 		tasks.add(this.setup.format().tick());
 		tasks.add(this.setup.room().tick(this.setup.lookups().hasTable));
@@ -91,6 +86,16 @@ final class Upkeep {
 			});
 	}
 
+	private CompletableFuture<?> explainQueues() {
+		return this.table
+			.readLocal((works) -> this.setup.offered()
+				.keySet()
+				.stream()
+				.filter((method) -> works.hasQueued(method::equals) && works.isOpen(method))
+				.toList())
+			.thenAccept((queued) -> this.runs.explainQueues(queued::contains));
+	}
+
 	private CompletableFuture<?> reportBacklog() {
 		List<Ticket> first = this.runs.queued(1);
 		return this.table
@@ -98,13 +103,6 @@ final class Upkeep {
 				.filter((report) -> report.isNeeded(works)))
 			.thenCompose((report) -> report.isPresent() ? this.table.submit(report.get().command())
 					: CompletableFuture.completedFuture(null));
-	}
-
-	private CompletableFuture<?> throttle() {
-		return this.table.readLocal((works) -> works.history().activity.permits.congested(works, this.runs::waiting))
-			.thenCompose((methods) -> CompletableFuture.allOf(methods.stream()
-				.map((method) -> this.table.submit(new WorkerCommand.Throttle(method)))
-				.toArray(CompletableFuture<?>[]::new)));
 	}
 
 	/** Steps with a timeout are interrupted when their work is cancelled. */
@@ -120,56 +118,6 @@ final class Upkeep {
 			Work work = works.works().get(run.work.id());
 			return work != null && work.cancelling;
 		}).toList()).thenAccept((cancelled) -> cancelled.forEach(Journal::cancel));
-	}
-
-	/** Gives back works that wait for a thread while other nodes have free ones. */
-	private CompletableFuture<?> share() {
-		List<Ticket> queued = this.runs.queued(MAX_SHARED);
-		if (queued.isEmpty()) {
-			return CompletableFuture.completedFuture(null);
-		}
-		return this.table.readLocal((works) -> surplus(works, queued))
-			.thenCompose((surplus) -> CompletableFuture.allOf(surplus.stream()
-				.filter(this.runs::withdraw)
-				.map(this::giveBack)
-				.toArray(CompletableFuture<?>[]::new)));
-	}
-
-	private CompletableFuture<?> giveBack(Ticket run) {
-		Command<WorkTable, ?> again = new Pause(run.id(), run.turn(), true, true);
-		return CompletableFuture.completedFuture(again)
-			.thenCompose(this.table::submit)
-			.whenComplete((next, failure) -> this.runs.end(run, failure));
-	}
-
-	private List<Ticket> surplus(WorkTable works, List<Ticket> queued) {
-		Map<Long, Integer> loads = new HashMap<>();
-		works.workers().forEach((number, other) -> {
-			if (number == this.worker || other.works().size() < this.setup.threads.atOnce()) {
-				loads.put(number, other.works().size());
-			}
-		});
-		List<Ticket> surplus = new ArrayList<>();
-		for (Ticket run : queued) {
-			Work work = works.work(run.id(), run.turn());
-			// A pause would reset the count of its crashes.
-			if (work != null && (work.starts == null || work.starts.isEmpty())) {
-				works.workers()
-					.entrySet()
-					.stream()
-					// The table would return it to this worker instead.
-					.filter((other) -> other.getKey() != work.failedAt)
-					.filter((other) -> other.getValue().methods().contains(work.method) && loads
-						.getOrDefault(other.getKey(), Integer.MAX_VALUE) < loads.getOrDefault(this.worker, 0) - 1)
-					.findFirst()
-					.ifPresent((other) -> {
-						loads.merge(other.getKey(), 1, Integer::sum);
-						loads.merge(this.worker, -1, Integer::sum);
-						surplus.add(run);
-					});
-			}
-		}
-		return surplus;
 	}
 
 }

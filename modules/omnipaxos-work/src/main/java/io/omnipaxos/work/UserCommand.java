@@ -258,6 +258,9 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			work.steps.replaceAll((name, step) -> (step.kind() == Kind.RUN && step.phase() == Phase.WAITING)
 					? step.due(now) : step.unordered());
 			work.outcome = null;
+			if (table.queues != null) {
+				work.failedAt = Work.NONE;
+			}
 			if (work.state == State.FAILED && table.archive != null) {
 				table.archive.retried(table, this.id, work, at);
 			}
@@ -326,10 +329,14 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			if (work.state == State.DONE) {
 				throw new WorkRefusedException("The workflow '%s' is done".formatted(this.id));
 			}
-			Children.cancel(table, this.id, at);
-			if (work.state != State.RUNNING && !work.hasEnded() && table.jobs != null
-					&& table.jobs.contains(work.method)) {
+			// After a crash, only a run can find out whether the job has committed.
+			boolean inDoubt = work.starts != null && !table.workersWith(work.method).isEmpty();
+			if (table.isJob(work.method) && work.state != State.RUNNING && !work.hasEnded() && !inDoubt
+					&& work.children().isEmpty()) {
 				endJob(table, work, at);
+			}
+			else {
+				Children.cancel(table, this.id, at);
 			}
 			return null;
 		}
@@ -339,6 +346,11 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 		 * its method.
 		 */
 		private void endJob(WorkTable table, Work work, Applied at) {
+			work.cancelling = true;
+			work.failedSteps.clear();
+			if (table.archive != null && work.position != null) {
+				table.archive.leaveBacklog(work);
+			}
 			Step run = work.steps.get(JobStep.NAME);
 			if (run != null && run.isDone() && work.parent == null) {
 				table.end(this.id, work, State.DONE, run.text(), at);

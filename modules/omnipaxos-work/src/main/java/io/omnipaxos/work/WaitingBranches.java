@@ -224,8 +224,8 @@ final class WaitingBranches {
 		Map<String, Step> woken = names.stream()
 			.filter((name) -> !own.step(name).isWaiting())
 			.collect(Collectors.toMap((name) -> name, own::step));
-		Gate gate = table.gates().get(own.method);
-		return new View(Next.CONTINUE, woken, gate != null && !gate.queue.isEmpty());
+		return new View(Next.CONTINUE, woken,
+				table.hasQueued((method) -> method.equals(own.method) || table.isOpen(method)));
 	}
 
 	/** Without a step, the branch only stops waiting here. */

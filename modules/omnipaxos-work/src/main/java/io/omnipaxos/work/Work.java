@@ -76,6 +76,12 @@ final class Work implements Sparse, Cloneable {
 	@NotCompared
 	long queuedSince;
 
+	/**
+	 * Its number in the {@link MethodQueue}, which it keeps until it waits for something
+	 * else or ends. Otherwise, and below format level 8, it is {@code null}.
+	 */
+	@Nullable Long place;
+
 	/** Number of the worker that has it. */
 	long worker = NONE;
 

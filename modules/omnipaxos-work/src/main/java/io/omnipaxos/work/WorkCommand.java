@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * names that they had there, or it would refuse every snapshot that has a new field.
  */
 sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R> permits RunCommand,
-		WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand, FormatUpgrade.RaiseLevel {
+		WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand, Report, FormatUpgrade.RaiseLevel {
 
 	/** NullAway does not see from the type argument that a command may return nothing. */
 	@Override

@@ -83,7 +83,6 @@ public final class WorkRunner {
 		this.setup = new Setup(clock);
 		this.setup.room = WorkRoom.of(table, clock);
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
-		this.setup.rate = new CallRate(table, this.setup.threads.callbacks());
 		this.setup.format = new FormatUpgrade(table);
 		this.setup.values = new Values(null, FormatLevel.of(table.log()));
 		this.setup.nodeNames = node::nameOf;

@@ -5,9 +5,12 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.state.Applied;
@@ -49,7 +52,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** Number of the worker that got a work last. */
 	long latest = Work.NONE;
 
-	/** Works that no worker has the method for. */
+	/** Works that no worker has the method for, at format level 7. */
 	private final Set<String> unassigned = new LinkedHashSet<>();
 
 	/** Ids of the works that wait at a step that keeps failing. */
@@ -103,6 +106,9 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 
 	/** The methods that were jobs when a node last had them. Absent below level 8. */
 	@Nullable Set<String> jobs;
+
+	/** The works that are ready. Absent below level 8. */
+	@Nullable ReadyQueues queues;
 
 	@NotCompared
 	private final Incidents incidents = new Incidents();
@@ -207,6 +213,61 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 			throw NotLoadedException.of(id);
 		}
 		return this.works.get(id);
+	}
+
+	ReadyQueues queues() {
+		return Objects.requireNonNull(this.queues);
+	}
+
+	/**
+	 * Returns whether a work only waits for a worker, or for the limits of its method.
+	 */
+	boolean isQueued(String id, Work work) {
+		if (this.queues != null) {
+			return this.queues.contains(id, work);
+		}
+		Gate gate = this.gates.get(work.method);
+		return this.unassigned.contains(id) || (gate != null && gate.queue.contains(id));
+	}
+
+	/** Returns the queues of some methods. There are none below format level 8. */
+	Stream<MethodQueue> queues(Predicate<String> methods) {
+		return (this.queues != null) ? this.queues.where(methods) : Stream.empty();
+	}
+
+	/**
+	 * Returns whether any of some methods has works that are {@link #isQueued queued}.
+	 */
+	boolean hasQueued(Predicate<String> methods) {
+		return queues(methods).anyMatch((queue) -> !queue.isEmpty()) || this.gates.entrySet()
+			.stream()
+			.anyMatch((one) -> methods.test(one.getKey()) && !one.getValue().queue.isEmpty());
+	}
+
+	/**
+	 * Returns whether the queued works of a method only wait for the room of a worker.
+	 */
+	boolean isOpen(String method) {
+		return !this.gates.containsKey(method) && !workersWith(method).isEmpty();
+	}
+
+	/** Returns the numbers of the workers that have a method. */
+	List<Long> workersWith(String method) {
+		return this.workers.entrySet()
+			.stream()
+			.filter((worker) -> worker.getValue().methods().contains(method))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
+	/** Returns how many works a worker holds. */
+	int loadOf(long worker) {
+		return Objects.requireNonNull(this.workers.get(worker)).works().size();
+	}
+
+	/** Returns whether a method is known to be a job. */
+	boolean isJob(String method) {
+		return this.jobs != null && this.jobs.contains(method);
 	}
 
 	boolean isPaused(String method) {
@@ -318,9 +379,13 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		admit(work.method, at);
 	}
 
-	/** Gives a work to a worker if it may run, and returns whether one has it now. */
-	private boolean assign(String id, Work work, Applied at) {
-		release(id, work);
+	/**
+	 * Queues a work if it may run.
+	 * @return whether a worker has got it, which only happens at format level 7
+	 */
+	boolean assign(String id, Work work, Applied at) {
+		boolean wasQueued = work.state == State.WAITING && isQueued(id, work);
+		release(id, work, at);
 		work.queuedSince = (work.queuedSince != 0) ? work.queuedSince : at.time().toEpochMilli();
 		touch(work, at);
 		if (this.archive != null && work.position != null) {
@@ -330,68 +395,88 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 			}
 			this.archive.leaveBacklog(work);
 		}
-		if (JobDelay.keeps(this, id, work, at)) {
+		if (JobDelay.keeps(this, id, work, at) || !passesKey(id, work, at)) {
 			return false;
 		}
-		if (!this.keyLimits.passes(id, work, at)) {
-			leaveGate(id, work);
+		if (this.queues == null) {
+			return EagerAssignment.assign(this, id, work, at);
+		}
+		leaveGate(id, work);
+		if (!wasQueued) {
 			work.change(State.WAITING, at);
-			return false;
 		}
-		Map.Entry<Long, Worker> least = Worker.bestFor(work, this.workers, this.latest);
-		if (least == null) {
-			leaveGate(id, work);
-			work.change(State.STUCK, at);
-			this.unassigned.add(id);
-			return false;
-		}
-		Gate gate = this.gates.get(work.method);
-		if (gate != null && !gate.passes(id, work.cancelling)) {
-			work.change(State.WAITING, at);
-			return false;
-		}
-		work.change(State.RUNNING, at);
-		least.getValue().works().add(id);
-		work.worker = least.getKey();
-		this.latest = work.worker;
-		work.turn = at.index();
-		work.woken = false;
-		return true;
+		this.queues.add(id, work);
+		return false;
 	}
 
-	/** Runs as many of the queued works of a method as its limits allow. */
-	void admit(String method, Applied at) {
-		Gate gate = this.gates.get(method);
-		if (gate == null) {
-			return;
+	/** Returns whether its key lets a work run. If not, it waits for that key. */
+	boolean passesKey(String id, Work work, Applied at) {
+		if (this.keyLimits.passes(id, work, at)) {
+			return true;
 		}
-		List<String> admitted = gate.admit(method, at);
-		if (admitted.size() > MAX_EVENTS) {
-			admitted.forEach((id) -> assign(id, work(id), at));
+		leaveGate(id, work);
+		work.place = null;
+		work.change(State.WAITING, at);
+		return false;
+	}
+
+	/** Gives a work to a worker. */
+	void handOut(String id, Work work, long worker, Applied at) {
+		touch(work, at);
+		work.change(State.RUNNING, at);
+		Objects.requireNonNull(this.workers.get(worker)).works().add(id);
+		work.worker = worker;
+		this.latest = worker;
+		work.turn = at.index();
+		work.woken = false;
+	}
+
+	/** Hands out as many of the queued works of a method as may run. */
+	void admit(String method, Applied at) {
+		List<String> ids = (this.queues != null) ? this.queues.dispatch(this, method, at)
+				: EagerAssignment.admit(this, method, at);
+		if (ids.size() > MAX_EVENTS) {
 			at.publish(new WorkersChanged());
 			return;
 		}
-		for (String id : admitted) {
+		for (String id : ids) {
 			Work work = work(id);
-			if (assign(id, work, at)) {
+			if (work.worker != Work.NONE) {
 				at.publish(new Assigned(id, work.worker, work.turn));
 			}
 		}
 	}
 
-	private void leaveGate(String id, Work work) {
+	/** Does so for all methods. */
+	void admitAll(Applied at) {
+		List.copyOf((this.queues != null) ? this.queues.methods() : this.gates.keySet())
+			.forEach((method) -> admit(method, at));
+	}
+
+	void leaveGate(String id, Work work) {
 		Gate gate = this.gates.get(work.method);
 		if (gate != null) {
 			gate.leave(id);
 		}
 	}
 
-	/** Takes a work from its worker. */
-	private void release(String id, Work work) {
+	/** Takes a work from the queue of its method. It keeps its place. */
+	void dequeue(String id, Work work) {
+		if (this.queues != null) {
+			this.queues.remove(id, work);
+		}
+	}
+
+	/** Takes a work from its worker, or from where it waits. */
+	private void release(String id, Work work, Applied at) {
 		Worker worker = this.workers.get(work.worker);
 		if (worker != null) {
 			worker.works().remove(id);
 		}
+		if (this.queues != null && work.worker != Work.NONE) {
+			this.queues.release(this, id, work, at);
+		}
+		dequeue(id, work);
 		this.unassigned.remove(id);
 		this.stuck.remove(id);
 		this.failed.remove(id);
@@ -404,7 +489,8 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** Has a work wait until one of its steps is woken. */
 	void pause(String id, Work work, Applied at) {
 		work.failedAt = work.waitsAfterFailure() ? work.worker : Work.NONE;
-		release(id, work);
+		release(id, work, at);
+		work.place = null;
 		work.queuedSince = 0;
 		touch(work, at);
 		work.change(work.keepsFailing() ? State.STUCK : State.WAITING, at);
@@ -449,6 +535,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		this.incidents.forget(id);
 		grow(work, id.length() + argument.length() + work.lengthOfMessages() + work.lengthOfProgress() - work.length);
 		this.footprint.recount(work);
+		work.place = null;
 		leaveGate(id, work);
 		this.keyLimits.leave(this, id, work, at);
 		if (this.archive != null) {
@@ -460,7 +547,8 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 
 	void end(String id, Work work, State state, @Nullable String outcome, Applied at) {
 		work.failedAt = (state == State.FAILED) ? work.worker : Work.NONE;
-		release(id, work);
+		release(id, work, at);
+		work.place = null;
 		touch(work, at);
 		work.change(state, at);
 		work.outcome = outcome;
@@ -499,7 +587,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	void reassign(List<String> ids, Applied at) {
 		ids.forEach((id) -> assign(id, work(id), at));
 		at.publish(new WorkersChanged());
-		this.gates.keySet().forEach((method) -> admit(method, at));
+		admitAll(at);
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.omnipaxos.work;
 
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.model.NodeId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node that runs works, for as long as it holds its lock.
@@ -45,21 +43,6 @@ record Worker(String lock, Set<String> methods, Set<String> works) {
 			.filter((one) -> one.getKey() > number)
 			.map(Map.Entry::getValue)
 			.filter((one) -> one.methods.contains(method));
-	}
-
-	/**
-	 * Returns the worker that has the least to do, in turns. If a step has failed at one,
-	 * which may lack what the step needs, another one is better.
-	 * @param latest number of the worker that got a work last
-	 */
-	static Map.@Nullable Entry<Long, Worker> bestFor(Work work, Map<Long, Worker> workers, long latest) {
-		return workers.entrySet()
-			.stream()
-			.filter((worker) -> worker.getValue().methods().contains(work.method))
-			.min(Comparator.<Map.Entry<Long, Worker>, Boolean>comparing((worker) -> worker.getKey() == work.failedAt)
-				.thenComparing((worker) -> worker.getValue().works().size())
-				.thenComparing((worker) -> worker.getKey() <= latest))
-			.orElse(null);
 	}
 
 	boolean isOn(long node) {

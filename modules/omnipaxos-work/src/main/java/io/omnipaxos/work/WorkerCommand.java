@@ -37,6 +37,7 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 			}
 			table.jobs.addAll(this.jobs);
 			table.jobs.removeAll(this.workflows);
+			table.admitAll(at);
 			return null;
 		}
 
@@ -116,6 +117,10 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 					.toList()
 					.forEach((id) -> table.run(id, table.work(id), at));
 			}
+			if (table.queues != null) {
+				// Works may have waited for this worker, after they failed at the other.
+				table.admitAll(at);
+			}
 			return null;
 		}
 
@@ -128,6 +133,9 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			Worker gone = table.workers().remove(this.worker);
+			if (table.queues != null) {
+				table.queues.forget(this.worker);
+			}
 			if (gone != null) {
 				gone.works().forEach((id) -> table.work(id).interrupted());
 				table.reassign(gone.works().stream().sorted().toList(), at);

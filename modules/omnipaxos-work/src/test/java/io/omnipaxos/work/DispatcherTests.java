@@ -36,14 +36,14 @@ class DispatcherTests {
 
 	private final List<Ticket> ended = new ArrayList<>();
 
-	private Dispatcher dispatcher = new Dispatcher(8, 200, JOBS);
+	private Dispatcher dispatcher = new Dispatcher(8, 200, JOBS, () -> this.now * 1_000_000);
 
 	private long now;
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 8, 500 })
 	void aBacklogGetsAllSlotsHoweverManyMethodsThereAre(int concurrency) {
-		this.dispatcher = new Dispatcher(concurrency, 200, JOBS);
+		this.dispatcher = new Dispatcher(concurrency, 200, JOBS, () -> this.now * 1_000_000);
 
 		add("export", 1000, HOUR);
 
@@ -180,7 +180,7 @@ class DispatcherTests {
 	private void add(String method, int count, int duration) {
 		IntStream.range(0, count).forEach((any) -> {
 			int number = this.durations.size();
-			Ticket run = new Ticket(method + number, number, method, this.now);
+			Ticket run = new Ticket(method + number, number, method, this.now, 1000);
 			this.durations.put(run, duration);
 			this.dispatcher.add(run);
 		});

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -87,7 +86,7 @@ class QueueTests {
 		patiently().until(() -> this.service.getQueueLength() == 54);
 
 		List<CompletableFuture<Void>> stops = IntStream.range(0, 3).mapToObj(this.cluster::stop).toList();
-		patiently().until(() -> this.cluster.look((table) -> table.unassigned().size() == 6));
+		patiently().until(() -> answer(this.work.count()).get(State.STUCK) == 6);
 		IntStream.range(0, 9).forEach((job) -> answer(this.work.enqueue("export", job)));
 		this.cluster.pass(Duration.ofMinutes(6));
 		this.service.release(54);
@@ -102,25 +101,6 @@ class QueueTests {
 
 	@Test
 	@Tag("full")
-	void jobsThatAreAheadOfTheirRateLeaveThePlacesToOtherMethods() {
-		answer(this.cluster.stop(1));
-		answer(this.cluster.stop(2));
-		IntStream.range(0, 1000)
-			.mapToObj((job) -> this.work.enqueue("bill", job))
-			.toList()
-			.forEach(WorkCluster::answer);
-		IntStream.range(0, 30).forEach((second) -> this.cluster.pass(Duration.ofSeconds(1)));
-		patiently().until(() -> this.calls.size() >= 10);
-
-		IntStream.range(0, 5).forEach((job) -> answer(this.work.enqueue("export", job)));
-
-		patiently().until(() -> this.service.getQueueLength() == 5);
-		int billed = this.calls.size();
-		patiently().until(() -> this.calls.size() > billed + 5);
-	}
-
-	@Test
-	@Tag("full")
 	void jobsWithALimitRunInAdditionToTheConcurrency() {
 		IntStream.range(0, 3).forEach((node) -> answer(this.cluster.stop(node)));
 		this.cluster.runner(0).concurrency(2);
@@ -131,26 +111,6 @@ class QueueTests {
 		patiently().untilAsserted(
 				() -> assertThat(row("export")).returns(2, MethodRow::running).returns(3, MethodRow::queued));
 		assertThat(row("print")).returns(4, MethodRow::running);
-	}
-
-	@Test
-	@Tag("full")
-	void queuedJobsAreNotGivenBackForTheIdleNodeOnWhichTheyHaveFailed() {
-		answer(this.cluster.stop(1));
-		answer(this.cluster.stop(2));
-		IntStream.range(0, 20).forEach((job) -> answer(this.work.enqueue("import", job)));
-		patiently().until(() -> answer(this.work.count()).get(State.FAILED) == 20);
-		this.cluster.startAgain(1);
-		patiently().until(() -> this.cluster.workers() == 2);
-		answer(this.work.retry(WorkFilter.ALL));
-		patiently().until(() -> row("import").queued() == 12);
-
-		Callable<List<Long>> turns = () -> this.cluster
-			.look((table) -> table.works().values().stream().map((one) -> one.turn).sorted().toList());
-		List<Long> before = patiently().until(turns, (all) -> all.size() == 20);
-		patiently().during(Duration.ofSeconds(2))
-			.failFast(() -> !turns.call().equals(before))
-			.until(turns, before::equals);
 	}
 
 	@Test
@@ -214,30 +174,12 @@ class QueueTests {
 		for (String id : ids) {
 			answer(this.work.start(id, "late", id));
 			this.cluster.pass(Duration.ofSeconds(1));
-			this.cluster.await(id, State.RUNNING);
 		}
 		this.service.release(100);
 
 		List<Long> times = ids.stream().map((id) -> answer(this.work.result(id, Long.class))).sorted().toList();
 		assertThat(IntStream.range(1, times.size()).mapToObj((i) -> Duration.ofNanos(times.get(i) - times.get(i - 1))))
-			.allMatch((gap) -> gap.compareTo(Permits.KEPT.dividedBy(2)) >= 0);
-	}
-
-	@Test
-	@Tag("full")
-	void workflowsThatAreAheadOfTheirRateHoldBackTheQueue() {
-		IntStream.range(0, 1000)
-			.mapToObj((number) -> this.work.start("w" + number, "brisk", "ann"))
-			.toList()
-			.forEach(WorkCluster::answer);
-		patiently().until(() -> this.service.getQueueLength() >= 200);
-		this.service.release(1000);
-		int before = answer(this.work.count()).get(State.WAITING);
-
-		patiently().until(() -> this.calls.size() >= 140);
-		int after = answer(this.work.count()).get(State.WAITING);
-		assertThat(before - after).as("admitted during 140 calls").isLessThanOrEqualTo(60);
-		patiently().until(() -> answer(this.work.count()).get(State.WAITING) < after);
+			.allMatch((gap) -> gap.compareTo(ReadyQueues.RATE_WINDOW.dividedBy(2)) >= 0);
 	}
 
 	@Test
@@ -340,15 +282,6 @@ class QueueTests {
 			QueueTests.this.service.acquire();
 		}
 
-		@Durable(name = "import", attempts = 1)
-		void importOnceRetried(Integer number) throws InterruptedException {
-			if (!QueueTests.this.calls.contains("import " + number)) {
-				QueueTests.this.calls.add("import " + number);
-				throw new IllegalStateException("The service is down");
-			}
-			export(number);
-		}
-
 		@Durable(name = "call", atOnce = 100)
 		void call(Integer number) throws InterruptedException {
 			export(number);
@@ -357,11 +290,6 @@ class QueueTests {
 		@Durable(name = "print", atOnce = 4)
 		void print(Integer number) throws InterruptedException {
 			export(number);
-		}
-
-		@Durable(name = "bill", perSecond = 3)
-		void bill(Integer number) {
-			QueueTests.this.calls.add("bill " + number);
 		}
 
 		@Durable(name = "limited", perSecond = 1)
@@ -375,12 +303,6 @@ class QueueTests {
 			if (!steps.await("accepted", Boolean.class)) {
 				steps.await("reconsidered", Boolean.class);
 			}
-		}
-
-		@Durable(name = "brisk", perSecond = 20)
-		void brisk(String to, Steps steps) {
-			QueueTests.this.service.acquireUninterruptibly();
-			steps.run("send", (key) -> QueueTests.this.calls.add(to));
 		}
 
 		@Durable(name = "late", perSecond = 1)

@@ -25,11 +25,11 @@ class RunThreadsTests {
 	@Test
 	void aRunWaitsForThatOfAnEarlierSession() {
 		RunThreads earlier = queue();
-		earlier.add(new Ticket("order", 1, "method", 0), false);
+		earlier.add(new Ticket("order", 1, "method", 0, 0), false);
 		patiently().until(() -> this.events.contains("1 begins"));
 		earlier.close();
 		RunThreads later = queue();
-		later.add(new Ticket("order", 2, "method", 0), false);
+		later.add(new Ticket("order", 2, "method", 0, 0), false);
 
 		assertThatSecondWaitsForFirst(later);
 	}
@@ -37,8 +37,8 @@ class RunThreadsTests {
 	@Test
 	void worksThatMayCrashTheNodeRunOneAfterTheOther() {
 		RunThreads queue = queue();
-		queue.add(new Ticket("export", 1, "method", 0), true);
-		queue.add(new Ticket("poison", 2, "method", 0), true);
+		queue.add(new Ticket("export", 1, "method", 0, 0), true);
+		queue.add(new Ticket("poison", 2, "method", 0, 0), true);
 		patiently().until(() -> this.events.contains("1 begins"));
 
 		assertThatSecondWaitsForFirst(queue);
@@ -47,10 +47,10 @@ class RunThreadsTests {
 	@Test
 	void aRunThatHangsCanBeFinishedWithoutItsThread() {
 		RunThreads queue = queue();
-		Ticket hung = new Ticket("export", 1, "method", 0);
+		Ticket hung = new Ticket("export", 1, "method", 0, 0);
 		queue.add(hung, false);
 		patiently().until(() -> this.events.contains("1 begins"));
-		queue.add(new Ticket("export", 2, "method", 0), false);
+		queue.add(new Ticket("export", 2, "method", 0, 0), false);
 		end(2).complete(null);
 
 		queue.finish(hung);
@@ -63,7 +63,7 @@ class RunThreadsTests {
 	private void assertThatSecondWaitsForFirst(RunThreads queue) {
 		end(2).complete(null);
 		end(3).complete(null);
-		queue.add(new Ticket("other", 3, "method", 0), false);
+		queue.add(new Ticket("other", 3, "method", 0, 0), false);
 		patiently().until(() -> this.events.contains("3 ends"));
 		end(1).complete(null);
 		queue.await();
@@ -75,7 +75,8 @@ class RunThreadsTests {
 			this.events.add(run.turn() + " begins");
 			end(run.turn()).join();
 			this.events.add(run.turn() + " ends");
-		}, (run, failure) -> this.events.add(failure.toString()));
+		}, (run, failure) -> this.events.add(failure.toString()), () -> {
+		});
 	}
 
 	private CompletableFuture<Void> end(long turn) {

@@ -79,7 +79,7 @@ public final class FairQueue<T> {
 
 	/** Frees a place of a method. */
 	public void release(String method) {
-		this.taken.merge(method, -1, Integer::sum);
+		this.taken.computeIfPresent(method, (same, places) -> (places > 1) ? places - 1 : null);
 		this.total--;
 	}
 
@@ -91,6 +91,11 @@ public final class FairQueue<T> {
 	/** Returns how many places a method has. */
 	public int taken(String method) {
 		return this.taken.getOrDefault(method, 0);
+	}
+
+	/** Returns the methods that have places. */
+	public Stream<String> holders() {
+		return this.taken.keySet().stream();
 	}
 
 	/** Returns whether no element waits. */
