@@ -35,7 +35,7 @@ final class Activity {
 	@Nullable Boolean hasDeadlines;
 
 	void started(String id, String method) {
-		if (Timetable.isTurn(id, method)) {
+		if (Names.isTurn(id, method)) {
 			this.turns.put(method, id);
 		}
 	}

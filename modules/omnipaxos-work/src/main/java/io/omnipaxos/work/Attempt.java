@@ -33,9 +33,6 @@ import org.slf4j.event.Level;
 /** One attempt of a step that runs code of the application. */
 final class Attempt {
 
-	/** A step without a timeout is stuck after this time. */
-	static final Duration OVERDUE = Duration.ofMinutes(10);
-
 	private static final Logger logger = LoggerFactory.getLogger(Attempt.class);
 
 	/** Only longer steps are worth a command that says that they run. */
@@ -403,7 +400,7 @@ final class Attempt {
 				throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
 			}
 			return (timeout != null || this.branch.lost != null)
-					? callWithin(Objects.requireNonNullElse(timeout, Options.LONGEST), step) : step.call();
+					? callWithin(Objects.requireNonNullElse(timeout, Pauses.LONGEST), step) : step.call();
 		}
 		catch (Exception ex) {
 			if (this.transaction == null || !this.transaction.mayHaveCommitted()) {
@@ -563,19 +560,19 @@ final class Attempt {
 		}
 		Failure failure = Failure.of(thrown);
 		boolean last = this.options.isLast(attempt, thrown);
-		if (last || !RetryAfterException.isPoll(failure.reason())) {
+		if (last || !Pauses.isPoll(failure.reason())) {
 			logger
 				.atLevel(last ? Level.WARN
 						: this.setup.retryWarnings.next(this.journal.work.method(), System.nanoTime()))
 				.setCause(isNew(failure) ? thrown : null)
 				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
 						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));
-			IncidentReport.send(this.journal, this.name, attempt,
+			IncidentReporter.send(this.journal, this.name, attempt,
 					TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun), thrown);
 		}
 		if (!last) {
 			Step waiting = (thrown instanceof RetryAfterException chosen)
-					? Step.failed(this.running.after(), failure.reason(), attempt, chosen.pause())
+					? Step.failed(this.running.after(), failure.reason(), attempt, chosen.pauseBeforeRetry())
 					: Step.failed(this.running.after(), failure.reason(), attempt, this.options.pauses());
 			this.journal.store(this.branch, this.name, waiting);
 			return waiting;
@@ -623,11 +620,11 @@ final class Attempt {
 			this.announced = true;
 			cluster.accept(this.journal.storing(this.name, this.running));
 		}
-		if (!this.overdue && !hasTimeout() && this.setup.clock.millis() - this.begunAt > OVERDUE.toMillis()) {
+		if (!this.overdue && !hasTimeout() && this.setup.clock.millis() - this.begunAt > Stuck.OVERDUE.toMillis()) {
 			this.overdue = true;
 			logger.warn(
 					"The step '{}' of the workflow '{}' has been running for more than {} minutes. Give it a timeout",
-					ForeignText.of(this.name), this.journal.work.label(), OVERDUE.toMinutes());
+					ForeignText.of(this.name), this.journal.work.label(), Stuck.OVERDUE.toMinutes());
 			cluster.accept(new RunCommand.Overdue(this.journal.work.id(), this.journal.turn, this.name));
 		}
 	}

@@ -1,10 +1,6 @@
 package io.omnipaxos.work;
 
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.omnipaxos.work.RunCommand.Store;
 import io.omnipaxos.work.Step.Kind;
@@ -18,29 +14,6 @@ import io.omnipaxos.work.Step.Phase;
 record BacklogReport(long worker, Map<String, Backlog> methods) {
 
 	private static final String NAME = Names.internal("backlog");
-
-	/**
-	 * Describes this node.
-	 * @param first the first run of each method that waits for a thread
-	 * @param runs those that have one
-	 */
-	static BacklogReport of(WorkTable table, long worker, List<Ticket> first, Collection<Journal> runs) {
-		Map<String, Long> since = new HashMap<>();
-		Map<String, Integer> running = new HashMap<>();
-		first.forEach((ticket) -> since.put(ticket.method(), ticket.since()));
-		for (Journal run : runs) {
-			Work work = table.work(run.work.id(), run.turn);
-			if (work != null && run.isQueued()) {
-				since.merge(work.method, Math.max(work.since, run.stepReached), Math::min);
-			}
-			else if (work != null && !table.overdue().containsKey(run.work.id())) {
-				running.merge(work.method, 1, Integer::sum);
-			}
-		}
-		Map<String, Backlog> methods = new TreeMap<>();
-		since.forEach((method, time) -> methods.put(method, new Backlog(running.getOrDefault(method, 0), time)));
-		return new BacklogReport(worker, methods);
-	}
 
 	/** A backlog is reported again and again, for the nodes that have started since. */
 	boolean isNeeded(WorkTable table) {

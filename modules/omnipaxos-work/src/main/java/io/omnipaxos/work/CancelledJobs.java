@@ -127,7 +127,7 @@ final class CancelledJobs {
 			return;
 		}
 		// The compensations of a parent should not overtake its child.
-		boolean patient = job.withParent() && lateMillis < Attempt.OVERDUE.toMillis();
+		boolean patient = job.withParent() && lateMillis < Stuck.OVERDUE.toMillis();
 		if (!patient && isStalled(run) && begin(job.ticket())) {
 			this.setup.threads.startUrgent(() -> end(job.ticket(), () -> giveUp(job.ticket(), run)));
 		}

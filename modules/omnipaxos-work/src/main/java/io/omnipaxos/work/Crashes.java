@@ -1,7 +1,6 @@
 package io.omnipaxos.work;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 
 import io.omnipaxos.node.Backoff;
@@ -18,14 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Crashes {
 
-	/** The name is stored, so it must not change. */
-	private static final String NAME = Names.internal("crashes");
-
 	/** The first pause is left out, because most crashes are not the fault of a job. */
 	private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(30), Duration.ofHours(1));
-
-	/** Leaves two more starts, in which no other suspect runs on the same node. */
-	private static final int SUSPICIOUS = Journal.MAX_STARTS - 1;
 
 	private final Journal journal;
 
@@ -34,21 +27,6 @@ final class Crashes {
 
 	Crashes(Journal journal) {
 		this.journal = journal;
-	}
-
-	static boolean isSuspect(Work work) {
-		Step known = work.steps.get(NAME);
-		return known != null && known.attempts() >= SUSPICIOUS;
-	}
-
-	/** Returns why a work waits, if that is a pause after a crash. */
-	static @Nullable String reason(Work work) {
-		Step known = work.steps.get(NAME);
-		return (known != null && known.isWaiting() && !work.cancelling)
-				? ("waits until %s, because its instance has crashed or lost its connections %s times while it ran."
-						+ " Retry it to skip the pause")
-					.formatted(Instant.ofEpochMilli(known.end()), known.attempts())
-				: null;
 	}
 
 	/** Returns whether an earlier run may have committed without storing that. */
@@ -63,7 +41,7 @@ final class Crashes {
 		}
 		Step known = known();
 		if (known != null && known.isWaiting()) {
-			throw Journal.pause(current, JobStep.NAME);
+			throw Journal.pause(current, Names.JOB);
 		}
 		if (known != null && !known.isRunning()) {
 			this.count = known.attempts();
@@ -72,12 +50,12 @@ final class Crashes {
 		this.count = countAfter(known);
 		if (this.count > Journal.MAX_STARTS) {
 			// A retry begins a new count.
-			this.journal.store(current, NAME, step(0, 0));
-			throw Journal.crashedTooOften(current, JobStep.NAME);
+			this.journal.store(current, Names.CRASHES, step(0, 0));
+			throw Journal.crashedTooOften(current, Names.JOB);
 		}
 		if (this.count > 1) {
-			this.journal.store(current, NAME, Step.failed(null, "", this.count, PAUSES));
-			throw Journal.pause(current, JobStep.NAME);
+			this.journal.store(current, Names.CRASHES, Step.failed(null, "", this.count, PAUSES));
+			throw Journal.pause(current, Names.JOB);
 		}
 	}
 
@@ -86,23 +64,23 @@ final class Crashes {
 		if (starts == null || this.journal.hasCalled) {
 			return 0;
 		}
-		return 1 + ((running != null) ? running.attempts() : starts.getOrDefault(JobStep.NAME, 0));
+		return 1 + ((running != null) ? running.attempts() : starts.getOrDefault(Names.JOB, 0));
 	}
 
 	/** An attempt begins. */
 	void begin(Branch current) {
 		if (known() != null) {
-			this.journal.store(current, NAME, step(this.count, Step.NEVER));
+			this.journal.store(current, Names.CRASHES, step(this.count, Step.NEVER));
 		}
 	}
 
 	/** Returns the command after which the end of this node is no crash. */
 	Store shutdown() {
-		return this.journal.storing(NAME, step(this.count, 0));
+		return this.journal.storing(Names.CRASHES, step(this.count, 0));
 	}
 
 	private @Nullable Step known() {
-		return this.journal.work.steps().get(NAME);
+		return this.journal.work.steps().get(Names.CRASHES);
 	}
 
 	private static Step step(int count, long millis) {

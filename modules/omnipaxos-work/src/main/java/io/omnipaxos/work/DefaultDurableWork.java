@@ -96,7 +96,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 				.formatted(job));
 		}
 		Instant now = this.setup.clock.instant();
-		if (time.isAfter(now.plus(Options.LONGEST))) {
+		if (time.isAfter(now.plus(Pauses.LONGEST))) {
 			throw new IllegalArgumentException("A job can wait for a hundred years, and not until " + time);
 		}
 		return startNew(time.isAfter(now) ? JobIds.next(time) : JobIds.next(), method, argument);

@@ -42,7 +42,8 @@ final class DroppedComponents {
 	 * @param sameType whether it was written with the type with which it is read
 	 */
 	@Nullable Object read(Type type, @Nullable String json, boolean sameType) {
-		return this.journal.values().read(type, json, sameType ? this.declared : this.foreign);
+		Set<Component> dropped = sameType ? this.declared : this.foreign;
+		return this.journal.values().read(type, json, (owner, name) -> dropped.add(new Component(owner, name)));
 	}
 
 	/**

@@ -42,7 +42,7 @@ record Failure(String reason, List<String> classes) {
 				classes.add(type.getName());
 			}
 			if (cause instanceof StepFailedException step) {
-				classes.addAll(step.classes());
+				classes.addAll(step.causeClasses());
 			}
 		}
 		return new Failure(reason, classes.stream().distinct().toList());
@@ -58,6 +58,10 @@ record Failure(String reason, List<String> classes) {
 	/** Returns an exception, and after it its causes. */
 	static Stream<Throwable> causes(Throwable thrown) {
 		return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+	}
+
+	static boolean isCausedBy(Throwable thrown, Class<? extends Throwable> type) {
+		return causes(thrown).anyMatch(type::isInstance);
 	}
 
 	private static String cut(Throwable thrown) {

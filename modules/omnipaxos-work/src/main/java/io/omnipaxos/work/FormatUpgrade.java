@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.Participants;
-import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.WorkerCommand.RaiseLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,20 +57,6 @@ final class FormatUpgrade {
 	private boolean isUnused(WorkTable works) {
 		return works.latest == Work.NONE
 				&& (works.workers().isEmpty() || Participants.of(this.table.log()).shareStorage());
-	}
-
-	/** Raises the format level. A node of an older release stops at this command. */
-	record RaiseLevel(int level) implements WorkCommand<@Nullable Void> {
-
-		@Override
-		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			table.formatLevel = Math.max(table.level(), this.level);
-			if (table.queues == null && table.level() >= Release.V0_1_0) {
-				EagerAssignment.end(table, at);
-			}
-			return null;
-		}
-
 	}
 
 }

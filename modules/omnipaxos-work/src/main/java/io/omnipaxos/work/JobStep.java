@@ -25,9 +25,6 @@ import tools.jackson.core.type.TypeReference;
 record JobStep(int attempts, Duration timeout, List<Class<? extends Throwable>> failOn, List<Duration> pauses,
 		UnaryOperator<Steps> options) {
 
-	/** The name is stored, so it must not change. */
-	static final String NAME = "run";
-
 	private static final Pattern TIME = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
 
 	/**
@@ -85,7 +82,7 @@ record JobStep(int attempts, Duration timeout, List<Class<? extends Throwable>> 
 	}
 
 	@Nullable Object run(Steps steps, Type result, StepCall<@Nullable Object> job) {
-		return configure(steps).<@Nullable Object>run(NAME, new TypeReference<@Nullable Object>() {
+		return configure(steps).<@Nullable Object>run(Names.JOB, new TypeReference<@Nullable Object>() {
 			@Override
 			public Type getType() {
 				return result;
@@ -102,7 +99,7 @@ record JobStep(int attempts, Duration timeout, List<Class<? extends Throwable>> 
 			steps = steps.pauses(this.pauses.get(0), this.pauses.get(this.pauses.size() - 1));
 		}
 		// A transaction may have a timeout too, and the shorter one applies.
-		Duration other = (steps instanceof RunSteps run) ? run.options().timeout() : null;
+		Duration other = (steps instanceof Options.Source source) ? source.options().timeout() : null;
 		return (this.timeout.isZero() || (other != null && other.compareTo(this.timeout) < 0)) ? steps
 				: steps.timeout(this.timeout);
 	}

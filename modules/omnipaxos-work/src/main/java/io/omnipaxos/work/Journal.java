@@ -60,7 +60,7 @@ final class Journal {
 
 	final Way way;
 
-	final Names names = new Names();
+	final StepNames names = new StepNames();
 
 	final ExecutorService branchThreads;
 
@@ -166,7 +166,7 @@ final class Journal {
 	Branch current(String call) {
 		Branch current = this.branch.get();
 		if (current == null) {
-			String wrong = Names.otherThread(call);
+			String wrong = StepNames.otherThread(call);
 			this.misuse = wrong;
 			throw new IllegalStateException(wrong);
 		}
@@ -175,7 +175,7 @@ final class Journal {
 			throw current.left;
 		}
 		if (current.step != null) {
-			throw current.leave(Why.FAILED, Names.nested(current.step, call));
+			throw current.leave(Why.FAILED, StepNames.nested(current.step, call));
 		}
 		return current;
 	}

@@ -16,6 +16,7 @@ import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.work.WorkStatus.State;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads many works, whether they are in the heap or in the database. The row of a work
@@ -110,7 +111,7 @@ record Listings(Calls calls, Setup setup) {
 	/** Adds the ids of selected rows in their order, until there are enough. */
 	CompletableFuture<List<String>> storedIds(WorkFilter filter, String after, int enough, List<String> ids) {
 		int asked = Math.min(enough, WorkflowTable.IDS_AT_ONCE);
-		return ask((rows) -> rows.page(filter.selection(filter.state()), after, asked))
+		return ask((rows) -> rows.page(selection(filter, filter.state()), after, asked))
 			.thenCompose((heads) -> current(heads, filter).thenComposeAsync((current) -> {
 				current.forEach((head) -> ids.add(head.id()));
 				return (heads.size() < asked || ids.size() >= enough) ? CompletableFuture.completedFuture(ids)
@@ -128,7 +129,7 @@ record Listings(Calls calls, Setup setup) {
 	/** Returns the selected rows that were started last: so many of each state. */
 	CompletableFuture<List<Head>> latest(WorkFilter filter, int most) {
 		return ask((rows) -> statesOf(filter).stream()
-			.flatMap((state) -> rows.latest(filter.selection(state), most).stream())
+			.flatMap((state) -> rows.latest(selection(filter, state), most).stream())
 			.toList()).thenCompose((heads) -> current(heads, filter));
 	}
 
@@ -137,13 +138,18 @@ record Listings(Calls calls, Setup setup) {
 	 * that the state has no count for needs a query.
 	 */
 	CompletableFuture<Integer> countStored(WorkFilter filter) {
-		Selection selection = filter.selection(filter.state());
+		Selection selection = selection(filter, filter.state());
 		boolean byState = selection.method() == null && selection.prefix().isEmpty() && selection.step() == null;
 		return this.calls
 			.readLocal((reports) -> byState ? statesOf(filter).stream().mapToInt(reports::countStored).sum()
 					: (int) -reports.ids(filter).filter((id) -> reports.table().work(id).isFinished()).count())
 			.thenCompose((known) -> byState ? CompletableFuture.completedFuture(known)
 					: ask((rows) -> rows.count(selection, MAX_COUNTED)).thenApply((all) -> Math.max(0, all + known)));
+	}
+
+	/** Returns what a filter selects among the rows in a state, or in any. */
+	private static Selection selection(WorkFilter filter, @Nullable State state) {
+		return new Selection((state != null) ? state.name() : null, filter.method(), filter.idPrefix(), filter.step());
 	}
 
 }

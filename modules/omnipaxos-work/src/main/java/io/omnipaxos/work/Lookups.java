@@ -119,7 +119,7 @@ final class Lookups {
 
 	/** Returns whether a call has failed for lack of a lookup, and expects more then. */
 	boolean isMiss(Throwable failure) {
-		if (!NotLoadedException.isCauseOf(failure) || !isOnDatabase()) {
+		if (!Failure.isCausedBy(failure, NotLoadedException.class) || !isOnDatabase()) {
 			return false;
 		}
 		this.use = Use.YES;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.work.Names.Compensation;
+import io.omnipaxos.work.StepNames.Compensation;
 import io.omnipaxos.work.RunCommand.Abandon;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.Trail.Visited;

@@ -1,25 +1,20 @@
 package io.omnipaxos.work;
 
 /**
- * An id is not in the heap, and the {@link Archive} may have it. The caller has to look
- * it up, and repeat its command.
+ * A workflow is not in the heap, and the table {@code omnipaxos_workflow} may have it. In
+ * the mode {@code database}, the library looks it up and repeats the call, so an
+ * application only gets this after its logs were moved to another mode without that
+ * table.
+ *
+ * @since 0.1.0
  */
-final class NotLoadedException extends WorkRefusedException {
+public final class NotLoadedException extends WorkRefusedException {
 
 	private static final long serialVersionUID = 1L;
 
-	NotLoadedException(String message) {
+	/** Creates an exception. */
+	public NotLoadedException(String message) {
 		super(message);
-	}
-
-	static NotLoadedException of(String id) {
-		return new NotLoadedException(("The workflow '%s' may be in the table omnipaxos_workflow, which only the mode"
-				+ " 'database' reads. To leave that mode, move the logs with the storage tool of this release")
-			.formatted(id));
-	}
-
-	static boolean isCauseOf(Throwable failure) {
-		return Failure.causes(failure).anyMatch(NotLoadedException.class::isInstance);
 	}
 
 }

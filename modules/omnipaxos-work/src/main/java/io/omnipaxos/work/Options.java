@@ -26,9 +26,6 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 	static final Options DEFAULT = new Options(Integer.MAX_VALUE, List.of(), Step.RETRY_PAUSES, null, false, null,
 			Integer.MAX_VALUE, 0, List.of());
 
-	/** Longer times would overflow. */
-	static final Duration LONGEST = Duration.ofDays(36_500);
-
 	/** Those of JDBC, from READ UNCOMMITTED to SERIALIZABLE. */
 	private static final Set<Integer> ISOLATION_LEVELS = Set.of(1, 2, 4, 8);
 
@@ -98,13 +95,20 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 	}
 
 	static boolean isUsable(Duration time) {
-		return time.compareTo(LONGEST) <= 0 && time.compareTo(Duration.ofMillis(1)) >= 0;
+		return time.compareTo(Pauses.LONGEST) <= 0 && time.compareTo(Duration.ofMillis(1)) >= 0;
 	}
 
 	private static void check(boolean right, String otherwise) {
 		if (!right) {
 			throw new IllegalArgumentException(otherwise);
 		}
+	}
+
+	/** Steps that tell their options. */
+	interface Source {
+
+		Options options();
+
 	}
 
 }

@@ -1,8 +1,6 @@
 package io.omnipaxos.work;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 record Reports(WorkTable table, long now, Set<String> coming) {
 
-	/** More steps of a sequence only have the same time if the clocks were set back. */
-	private static final int IN_A_MILLISECOND = 100;
-
 	Reports(WorkTable table, long now) {
 		this(table, now, Set.of());
 	}
@@ -40,7 +34,7 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 	}
 
 	Work work(String id) {
-		return find(id).orElseThrow(() -> this.table.isInDatabase(id) ? NotLoadedException.of(id)
+		return find(id).orElseThrow(() -> this.table.isInDatabase(id) ? WorkTable.notLoaded(id)
 				: new WorkRefusedException(this.table.unknown(id).getMessage()
 						+ ". One that is started in a transaction only exists after the commit"));
 	}
@@ -156,7 +150,9 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 
 	private boolean matchesApartFromState(WorkFilter filter, String id) {
 		String step = filter.step();
-		return filter.matches(id, this.table.work(id).method) && (step == null || step.equals(status(id).step()));
+		return id.startsWith(filter.idPrefix())
+				&& (filter.method() == null || filter.method().equals(this.table.work(id).method))
+				&& (step == null || step.equals(status(id).step()));
 	}
 
 	/**
@@ -202,7 +198,7 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		if (overdue != null) {
 			return new WorkStatus(id, work.method, State.STUCK, overdue.iterator().next(), since,
 					"has been running for more than %s minutes, and has no timeout"
-						.formatted(Attempt.OVERDUE.toMinutes()));
+						.formatted(Stuck.OVERDUE.toMinutes()));
 		}
 		Step branch = work.steps.get(Names.FAILED_BRANCH);
 		if (this.table.stuck().contains(id) && branch != null && branch.isWaiting()) {
@@ -210,9 +206,9 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 					since,
 					"a branch has failed, and the others still wait. Retry or cancel the workflow: " + branch.text());
 		}
-		List<Map.Entry<String, Step>> current = current(work);
-		return new WorkStatus(id, work.method, state(id, work), current.isEmpty() ? null : name(current.get(0)), since,
-				reason(id, work, current));
+		List<Map.Entry<String, Step>> current = StepStatuses.current(work);
+		return new WorkStatus(id, work.method, state(id, work),
+				current.isEmpty() ? null : StepStatuses.name(current.get(0)), since, reason(id, work, current));
 	}
 
 	private @Nullable String reason(String id, Work work, List<Map.Entry<String, Step>> current) {
@@ -257,7 +253,7 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		if ((work.cancelling || atNoStep) && !work.children().isEmpty()) {
 			return "waits until its children are undone: %.2000s".formatted(work.children());
 		}
-		String pause = Crashes.reason(work);
+		String pause = pauseAfterCrash(work);
 		if (pause != null) {
 			return pause;
 		}
@@ -266,15 +262,19 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		}
 		// Of a text that is too long, the answers come first.
 		return "%.2000s".formatted(current.stream()
-			.map((step) -> "%s: %s".formatted(Objects.requireNonNullElse(name(step), "the method"),
+			.map((step) -> "%s: %s".formatted(Objects.requireNonNullElse(StepStatuses.name(step), "the method"),
 					step.getValue().reason()))
 			.collect(Collectors.joining("; ")));
 	}
 
-	/** Returns the step that the status of a work names while it waits. */
-	static @Nullable String stepOf(Work work) {
-		List<Map.Entry<String, Step>> current = current(work);
-		return current.isEmpty() ? null : name(current.get(0));
+	/** Returns why a work waits, if that is a pause after a crash. */
+	private static @Nullable String pauseAfterCrash(Work work) {
+		Step known = work.steps.get(Names.CRASHES);
+		return (known != null && known.isWaiting() && !work.cancelling)
+				? ("waits until %s, because its instance has crashed or lost its connections %s times while it ran."
+						+ " Retry it to skip the pause")
+					.formatted(Instant.ofEpochMilli(known.end()), known.attempts())
+				: null;
 	}
 
 	/** Describes how many messages of each name a work has left. */
@@ -285,99 +285,11 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 			.collect(Collectors.joining(", ")));
 	}
 
-	/**
-	 * Returns the steps that show where a work is: those that wait or run, or the last
-	 * one. Answers come first, unless the present release may have removed them.
-	 */
-	private static List<Map.Entry<String, Step>> current(Work work) {
-		List<Map.Entry<String, Step>> open = Stream.concat(work.waiting(), running(work))
-			.filter((step) -> !Names.isInternal(step.getKey()))
-			.sorted(Map.Entry.comparingByValue(
-					Comparator.<Step, Boolean>comparing((step) -> step.after() == null && step.kind() != Kind.RUN)
-						.thenComparing((step) -> step.kind() != Kind.ANSWER && step.kind() != Kind.MESSAGE)
-						.thenComparing(Step::end)))
-			.toList();
-		if (!open.isEmpty()) {
-			return open;
-		}
-		// The losers of a race are abandoned after the step at which its winner has
-		// failed.
-		List<Map.Entry<String, Step>> taken = named(work.steps).filter((step) -> !step.getValue().isAbandoned())
-			.toList();
-		long last = taken.stream().mapToLong((step) -> step.getValue().time()).max().orElse(0);
-		return taken.stream().filter((step) -> step.getValue().time() == last).max(order(work.steps)).stream().toList();
-	}
-
-	/** After a crash, steps are counted when they begin, and not stored. */
-	private static Stream<Map.Entry<String, Step>> running(Work work) {
-		if (work.state != State.RUNNING) {
-			return Stream.empty();
-		}
-		if (work.starts == null) {
-			return work.steps.entrySet().stream().filter((step) -> step.getValue().isRunning());
-		}
-		return work.starts.keySet()
-			.stream()
-			.filter((name) -> !name.equals(Work.METHOD))
-			.map((name) -> Map.entry(name, Step.running(null, work.steps.get(name)).at(work.since)));
-	}
-
-	/** Of a method that can't read an answer, users have to know that. */
-	private static @Nullable String name(Map.Entry<String, Step> step) {
-		Step stored = step.getValue();
-		if (Work.METHOD.equals(step.getKey())) {
-			return stored.unreadable();
-		}
-		return (stored.kind() == Kind.MESSAGE) ? Names.ofMessage(step.getKey()) : step.getKey();
-	}
-
 	List<StepStatus> steps(String id) {
 		Work work = work(id);
 		Map<String, Step> steps = new HashMap<>(this.table.history().of(work));
-		running(work).forEach((step) -> steps.put(step.getKey(), step.getValue()));
-		return steps(work, steps);
-	}
-
-	static List<StepStatus> steps(Work work, Map<String, Step> steps) {
-		return named(steps).sorted(order(steps)).map((step) -> status(step.getKey(), step.getValue(), work)).toList();
-	}
-
-	private static StepStatus status(String name, Step step, Work work) {
-		State state = switch (step.phase()) {
-			case DONE -> State.DONE;
-			case FAILED -> State.FAILED;
-			case ABANDONED -> State.CANCELLED;
-			case WAITING, DUE -> work.hasEnded() ? State.CANCELLED
-					: (step.isRunning() && work.state == State.RUNNING) ? State.RUNNING : State.WAITING;
-		};
-		boolean ended = state == State.DONE || state == State.FAILED;
-		boolean further = step.kind() == Kind.RUN && (step.isDone() || step.isRunning());
-		boolean measured = ended && (step.kind() == Kind.RUN || step.millis() > 0);
-		return new StepStatus(name, state, step.attempts() + (further ? 1 : 0), Instant.ofEpochMilli(step.time()),
-				measured ? Duration.ofMillis(step.millis()) : null, (state != State.CANCELLED) ? step.reason() : null);
-	}
-
-	/** Returns the steps that the method has named. */
-	private static Stream<Map.Entry<String, Step>> named(Map<String, Step> steps) {
-		return steps.entrySet()
-			.stream()
-			.filter((step) -> !Names.isInternal(step.getKey()) && !Work.METHOD.equals(step.getKey()));
-	}
-
-	/** Several steps may end in one millisecond. */
-	private static Comparator<Map.Entry<String, Step>> order(Map<String, Step> steps) {
-		return Map.Entry
-			.<String, Step>comparingByValue(
-					Comparator.comparingLong(Step::time).thenComparingInt((step) -> predecessors(step, steps)))
-			.thenComparing(Map.Entry::getKey);
-	}
-
-	private static int predecessors(Step step, Map<String, Step> steps) {
-		int count = 0;
-		for (Step one = step; one != null && one.time() == step.time() && count < IN_A_MILLISECOND; count++) {
-			one = (one.after() != null) ? steps.get(one.after()) : null;
-		}
-		return count;
+		StepStatuses.running(work).forEach((step) -> steps.put(step.getKey(), step.getValue()));
+		return StepStatuses.steps(work, steps);
 	}
 
 }

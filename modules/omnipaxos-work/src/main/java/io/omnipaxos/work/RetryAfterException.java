@@ -3,7 +3,6 @@ package io.omnipaxos.work;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +19,6 @@ public class RetryAfterException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	/** Polls are recognized by this stored text, which therefore must not change. */
-	private static final String MESSAGE = "The next attempt follows after ";
-
-	private static final Pattern POLL = Pattern.compile("[^ ]+: " + MESSAGE + "[^ ]+");
-
-	private static final Pattern CHOSEN = Pattern.compile("[^ ]+: " + MESSAGE);
-
 	private final Duration pause;
 
 	/**
@@ -36,21 +28,12 @@ public class RetryAfterException extends RuntimeException {
 	 * @param cause what has failed, or {@code null}
 	 */
 	public RetryAfterException(Duration pause, @Nullable Throwable cause) {
-		super(MESSAGE + pause, cause);
-		this.pause = Collections.min(List.of(pause.isNegative() ? Duration.ZERO : pause, Options.LONGEST));
+		super(Pauses.MESSAGE + pause, cause);
+		this.pause = Collections.min(List.of(pause.isNegative() ? Duration.ZERO : pause, Pauses.LONGEST));
 	}
 
-	/** Returns whether a stored failure is such an exception without a cause. */
-	static boolean isPoll(@Nullable String reason) {
-		return reason != null && POLL.matcher(reason).matches();
-	}
-
-	/** Returns whether a stored failure is such an exception. */
-	static boolean hasChosenPause(@Nullable String reason) {
-		return reason != null && CHOSEN.matcher(reason).lookingAt();
-	}
-
-	Duration pause() {
+	/** Returns the time until the next attempt, which is not negative. */
+	public final Duration pauseBeforeRetry() {
 		return this.pause;
 	}
 

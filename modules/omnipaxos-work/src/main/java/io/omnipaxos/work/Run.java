@@ -121,14 +121,14 @@ final class Run {
 		Failure failure = Failure.of(thrown);
 		if (!this.journal.isCancelling() && this.journal.method.isUndoneBy(failure)) {
 			logger.warn("The workflow '{}' failed, and is undone", this.work.label(), thrown);
-			IncidentReport.send(this.journal, thrown);
+			IncidentReporter.send(this.journal, thrown);
 			return cancel(failure);
 		}
 		if (main.failing) {
 			reportFailedBranch(main, failure, thrown);
 			return pause();
 		}
-		IncidentReport.send(this.journal, thrown);
+		IncidentReporter.send(this.journal, thrown);
 		Next next = fail(outcome(failure), failedSteps());
 		if (next != Next.CANCEL) {
 			logger.warn("The workflow '{}' failed", this.work.label(), thrown);
@@ -156,7 +156,7 @@ final class Run {
 		Step known = this.work.steps().get(Names.FAILED_BRANCH);
 		boolean reported = known != null && known.isWaiting() && failure.reason().equals(known.text());
 		if (!reported && !this.journal.isCancelling()) {
-			IncidentReport.send(this.journal, thrown);
+			IncidentReporter.send(this.journal, thrown);
 			this.journal.store(main, Names.FAILED_BRANCH, Step.failedBranch(failure.reason()));
 			logger.warn("A branch of the workflow '{}' failed. The other branches continue", this.work.label(), thrown);
 		}

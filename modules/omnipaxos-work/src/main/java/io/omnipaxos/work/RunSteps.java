@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.omnipaxos.work.Names.Compensation;
+import io.omnipaxos.work.StepNames.Compensation;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.StepRules.Call;
 import io.omnipaxos.work.StepRules.Verb;
@@ -19,7 +19,7 @@ import tools.jackson.core.type.TypeReference;
 
 /** The steps that a run hands to its method. */
 @SuppressWarnings("unchecked")
-record RunSteps(Journal journal, Options options) implements Steps {
+record RunSteps(Journal journal, Options options) implements Steps, Options.Source {
 
 	@Override
 	public String id() {

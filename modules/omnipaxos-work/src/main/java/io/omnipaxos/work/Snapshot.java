@@ -49,8 +49,7 @@ record Snapshot(String id, String method, String argument, String key, Map<Strin
 	 * a relay repeats its start, and the job must have the same key then.
 	 */
 	String roundKey(String step) {
-		return Names.ofRound((step.equals(JobStep.NAME) && JobIds.isGenerated(this.id)) ? this.id : this.key,
-				this.round);
+		return Names.ofRound((step.equals(Names.JOB) && JobIds.isGenerated(this.id)) ? this.id : this.key, this.round);
 	}
 
 	String childId(String step) {

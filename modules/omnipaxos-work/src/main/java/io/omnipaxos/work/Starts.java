@@ -230,9 +230,9 @@ final class Starts {
 				: this.table.submit(new Load(found.seen(), List.of(), absent));
 		List<CompletableFuture<?>> ends = new ArrayList<>(List.of(loaded));
 		for (Pending pending : batch) {
-			ends.add(start(pending, found)
-				.handle((isNew, failure) -> (failure == null) ? pending.isNew().complete(isNew)
-						: !NotLoadedException.isCauseOf(failure) && pending.isNew().completeExceptionally(failure)));
+			ends.add(start(pending, found).handle((isNew, failure) -> (failure == null)
+					? pending.isNew().complete(isNew) : !Failure.isCausedBy(failure, NotLoadedException.class)
+							&& pending.isNew().completeExceptionally(failure)));
 		}
 		return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new));
 	}

@@ -159,11 +159,11 @@ record Step(Kind kind, Phase phase, @Nullable String after, @Nullable String tex
 
 	/** Returns whether its last attempt has only asked for another one. */
 	boolean polls() {
-		return RetryAfterException.isPoll(this.text);
+		return Pauses.isPoll(this.text);
 	}
 
 	boolean hasChosenPause() {
-		return RetryAfterException.hasChosenPause(this.text);
+		return Pauses.hasChosenPause(this.text);
 	}
 
 	boolean keepsFailing() {

@@ -42,7 +42,7 @@ public class StepFailedException extends RuntimeException {
 	 * failure.
 	 */
 	public boolean isCausedBy(Class<? extends Throwable> type) {
-		return classes().contains(type.getName());
+		return causeClasses().contains(type.getName());
 	}
 
 	/**
@@ -50,10 +50,13 @@ public class StepFailedException extends RuntimeException {
 	 * {@code null} if it has ended without an exception, as a cancelled child does.
 	 */
 	public @Nullable String causeClass() {
-		return classes().stream().findFirst().orElse(null);
+		return causeClasses().stream().findFirst().orElse(null);
 	}
 
-	List<String> classes() {
+	/**
+	 * Returns the names of all classes for which {@link #isCausedBy} is {@code true}.
+	 */
+	public final List<String> causeClasses() {
 		return Failure.parse(this.failure).classes();
 	}
 

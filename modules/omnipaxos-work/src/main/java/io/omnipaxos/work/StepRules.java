@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Says which calls of {@link Steps} a method may make in one run, on a node and in
  * {@link TestSteps}. Thread-safe.
  */
-record StepRules(Names names, OptionCheck options, Values values) {
+record StepRules(StepNames names, OptionCheck options, Values values) {
 
 	/**
 	 * Notes a call, and returns why it fails the workflow, or {@code null}.
@@ -26,10 +26,10 @@ record StepRules(Names names, OptionCheck options, Values values) {
 		String misleading = this.options.enter(call, set, scope);
 		String wrong = switch (call.verb()) {
 			case NEXT -> this.names.checkReceiver(call.name(), scope);
-			case DEADLINE -> scope.isBranch() ? Names.inBranch(call.name()) : this.names.addDeadline();
-			case RESTART -> scope.isBranch() ? Names.inBranch(call.name()) : null;
+			case DEADLINE -> scope.isBranch() ? StepNames.inBranch(call.name()) : this.names.addDeadline();
+			case RESTART -> scope.isBranch() ? StepNames.inBranch(call.name()) : null;
 			case ADDED -> (scope.isBranch() && this.names.decision(call.name()) == null)
-					? Names.addedInBranch(call.name()) : null;
+					? StepNames.addedInBranch(call.name()) : null;
 			default -> null;
 		};
 		return (wrong != null || begun) ? wrong : misleading;
@@ -54,7 +54,7 @@ record StepRules(Names names, OptionCheck options, Values values) {
 
 		Call {
 			Names.check(name);
-			if (time != null && time.compareTo(Options.LONGEST) > 0) {
+			if (time != null && time.compareTo(Pauses.LONGEST) > 0) {
 				throw new IllegalArgumentException("A workflow can't wait for %s".formatted(time));
 			}
 		}

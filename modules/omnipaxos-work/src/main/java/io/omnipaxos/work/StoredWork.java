@@ -126,7 +126,7 @@ final class StoredWork {
 		return new WorkflowRow(
 				new Head(this.id, copy.method, copy.state.name(), Objects.requireNonNullElse(copy.started, copy.since),
 						copy.revision(), line, place, length),
-				Reports.stepOf(copy), this.argument, outcome, readable, data);
+				StepStatuses.stepOf(copy), this.argument, outcome, readable, data);
 	}
 
 	private String data() {
@@ -149,7 +149,7 @@ final class StoredWork {
 		StringWriter text = new StringWriter();
 		try (JsonGenerator json = JsonMapper.shared().createGenerator(text)) {
 			json.writeStartArray();
-			for (StepStatus status : Reports.steps(this.work, all)) {
+			for (StepStatus status : StepStatuses.steps(this.work, all)) {
 				json.writeStartObject()
 					.writeStringProperty("name", status.name())
 					.writeStringProperty("state", status.state().name())

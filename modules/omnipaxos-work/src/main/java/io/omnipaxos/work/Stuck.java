@@ -11,6 +11,9 @@ import java.util.Map;
  */
 final class Stuck {
 
+	/** A step without a timeout is stuck after this time. */
+	static final Duration OVERDUE = Duration.ofMinutes(10);
+
 	/** As long as ten attempts take with the usual pauses. */
 	private static final Duration PATIENCE = Duration.ofMinutes(4);
 

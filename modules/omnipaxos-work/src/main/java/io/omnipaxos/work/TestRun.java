@@ -26,7 +26,7 @@ final class TestRun {
 
 	private static final Logger logger = LoggerFactory.getLogger(TestRun.class);
 
-	final Names names = new Names();
+	final StepNames names = new StepNames();
 
 	final Values values;
 
@@ -132,8 +132,8 @@ final class TestRun {
 	}
 
 	private void checkCaller(String name) {
-		check((Thread.currentThread() != this.thread) ? Names.otherThread(name) : null);
-		check((this.running != null) ? Names.nested(this.running, name) : null);
+		check((Thread.currentThread() != this.thread) ? StepNames.otherThread(name) : null);
+		check((this.running != null) ? StepNames.nested(this.running, name) : null);
 	}
 
 	/** Throws what methods don't catch, as on a node. */

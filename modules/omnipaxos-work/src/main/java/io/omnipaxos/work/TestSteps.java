@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.omnipaxos.work.Names.Compensation;
+import io.omnipaxos.work.StepNames.Compensation;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.StepRules.Call;
 import io.omnipaxos.work.StepRules.Verb;

@@ -93,8 +93,4 @@ record Timetable(Setup setup, BeanMethod method, WorkSchedule schedule, Instant 
 		return this.method.name() + "@" + turn;
 	}
 
-	static boolean isTurn(String id, String method) {
-		return id.startsWith(method) && id.startsWith("@", method.length());
-	}
-
 }

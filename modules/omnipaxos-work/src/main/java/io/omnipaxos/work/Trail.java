@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-import io.omnipaxos.work.Names.Compensation;
+import io.omnipaxos.work.StepNames.Compensation;
 import io.omnipaxos.work.Step.Kind;
 
 /**

@@ -1,8 +1,12 @@
 package io.omnipaxos.work;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.node.state.Replicated;
@@ -99,10 +103,34 @@ final class Upkeep {
 	private CompletableFuture<?> reportBacklog() {
 		List<Ticket> first = this.runs.queued(1);
 		return this.table
-			.readLocal((works) -> Optional.of(BacklogReport.of(works, this.worker, first, this.setup.runs.values()))
+			.readLocal((works) -> Optional.of(backlog(works, first, this.setup.runs.values()))
 				.filter((report) -> report.isNeeded(works)))
 			.thenCompose((report) -> report.isPresent() ? this.table.submit(report.get().command())
 					: CompletableFuture.completedFuture(null));
+	}
+
+	/**
+	 * Describes this node.
+	 * @param first the first run of each method that waits for a thread
+	 * @param runs those that have one
+	 */
+	private BacklogReport backlog(WorkTable table, List<Ticket> first, Collection<Journal> runs) {
+		Map<String, Long> since = new HashMap<>();
+		Map<String, Integer> running = new HashMap<>();
+		first.forEach((ticket) -> since.put(ticket.method(), ticket.since()));
+		for (Journal run : runs) {
+			Work work = table.work(run.work.id(), run.turn);
+			if (work != null && run.isQueued()) {
+				since.merge(work.method, Math.max(work.since, run.stepReached), Math::min);
+			}
+			else if (work != null && !table.overdue().containsKey(run.work.id())) {
+				running.merge(work.method, 1, Integer::sum);
+			}
+		}
+		Map<String, BacklogReport.Backlog> methods = new TreeMap<>();
+		since.forEach((method, time) -> methods.put(method,
+				new BacklogReport.Backlog(running.getOrDefault(method, 0), time)));
+		return new BacklogReport(this.worker, methods);
 	}
 
 	/** Steps with a timeout are interrupted when their work is cancelled. */

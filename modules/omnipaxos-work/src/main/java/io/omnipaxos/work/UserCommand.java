@@ -351,7 +351,7 @@ sealed interface UserCommand<R extends @Nullable Object> extends WorkCommand<R> 
 			if (table.archive != null && work.position != null) {
 				table.archive.leaveBacklog(work);
 			}
-			Step run = work.steps.get(JobStep.NAME);
+			Step run = work.steps.get(Names.JOB);
 			if (run != null && run.isDone() && work.parent == null) {
 				table.end(this.id, work, State.DONE, run.text(), at);
 			}

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,15 +17,15 @@ import java.util.Set;
 import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.objects.internal.json.Flaw;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
+import io.omnipaxos.objects.internal.json.Flaw;
 import io.omnipaxos.objects.internal.json.JsonCodec;
-import io.omnipaxos.work.DroppedComponents.Component;
 import io.omnipaxos.work.StoredJson.Mapper;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -290,11 +289,12 @@ final class Values {
 
 	/** A release may have stopped using a result, which is not read then. */
 	@Nullable Object read(Type type, @Nullable String json) {
-		return read(type, json, new HashSet<>());
+		return read(type, json, (owner, name) -> {
+		});
 	}
 
-	/** The same, and adds the components that it drops to a set. */
-	@Nullable Object read(Type type, @Nullable String json, Set<Component> dropped) {
+	/** The same, and tells the class and the name of each component that it drops. */
+	@Nullable Object read(Type type, @Nullable String json, BiConsumer<Class<?>, String> dropped) {
 		if (json == null || isVoid(type)) {
 			return null;
 		}
@@ -304,8 +304,7 @@ final class Values {
 		}
 		Codecs codecs = (stored.mapper() == Mapper.THOROUGH) ? THOROUGH
 				: (this.own != null && stored.mapper() == Mapper.APPLICATION) ? this.own : codecs(type);
-		Object value = codecs.of(type)
-			.decode(json.getBytes(StandardCharsets.UTF_8), (owner, name) -> dropped.add(new Component(owner, name)));
+		Object value = codecs.of(type).decode(json.getBytes(StandardCharsets.UTF_8), dropped::accept);
 		// Jackson takes a number for the position of a constant.
 		if (value instanceof Enum<?> && stored.scalar().matches("\\d+")
 				&& !StoredJson.parse(codecs.write(type, value, false)).scalar().equals(stored.scalar())) {

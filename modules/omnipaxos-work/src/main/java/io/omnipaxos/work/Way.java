@@ -104,7 +104,7 @@ final class Way {
 	 * Returns the steps that were done, and that a cancelled method has not come to, so
 	 * that it can't undo them.
 	 */
-	Set<String> missed(Names called) {
+	Set<String> missed(StepNames called) {
 		Set<String> missed = notVisited(
 				(step) -> (step.kind() == Kind.RUN || step.kind() == Kind.CHILD) && step.isDone());
 		called.compensations().forEach((step) -> missed.remove(step.name()));

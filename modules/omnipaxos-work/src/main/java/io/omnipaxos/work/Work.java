@@ -404,7 +404,9 @@ final class Work implements Sparse, Cloneable {
 
 	/** Returns whether it has been interrupted so often that it may crash its nodes. */
 	boolean isSuspect() {
-		return Crashes.isSuspect(this) || (this.starts != null
+		Step crashes = this.steps.get(Names.CRASHES);
+		// That count includes the first crash, which the starts leave out.
+		return (crashes != null && crashes.attempts() > SUSPICIOUS_STARTS) || (this.starts != null
 				&& this.starts.values().stream().anyMatch((count) -> count >= SUSPICIOUS_STARTS));
 	}
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Snapshots also list the applied commands by their type names. Those of 0.0.5 keep the
  * names that they had there, or it would refuse every snapshot that has a new field.
  */
-sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R> permits RunCommand,
-		WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand, Report, FormatUpgrade.RaiseLevel {
+sealed interface WorkCommand<R extends @Nullable Object> extends Command<WorkTable, R>
+		permits RunCommand, WorkerCommand, UserCommand, TimerCommand, RoomCommand, ArchiveCommand, Report {
 
 	/** NullAway does not see from the type argument that a command may return nothing. */
 	@Override

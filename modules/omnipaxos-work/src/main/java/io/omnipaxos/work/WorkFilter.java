@@ -2,7 +2,6 @@ package io.omnipaxos.work;
 
 import java.util.Objects;
 
-import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -52,21 +51,24 @@ public final class WorkFilter {
 		return new WorkFilter(this.state, this.method, this.prefix, Objects.requireNonNull(step));
 	}
 
-	@Nullable State state() {
+	/** Returns the state that it selects, or {@code null} for any. */
+	public @Nullable State state() {
 		return this.state;
 	}
 
-	@Nullable String step() {
+	/** Returns the method that it selects, or {@code null} for any. */
+	public @Nullable String method() {
+		return this.method;
+	}
+
+	/** Returns how the ids begin that it selects, which may be empty. */
+	public String idPrefix() {
+		return this.prefix;
+	}
+
+	/** Returns the step that it selects, or {@code null} for any. */
+	public @Nullable String step() {
 		return this.step;
-	}
-
-	/** Returns the same for the rows in a state, or in any. */
-	Selection selection(@Nullable State ofRows) {
-		return new Selection((ofRows != null) ? ofRows.name() : null, this.method, this.prefix, this.step);
-	}
-
-	boolean matches(String id, String ofMethod) {
-		return id.startsWith(this.prefix) && (this.method == null || this.method.equals(ofMethod));
 	}
 
 	@Override

@@ -27,7 +27,7 @@ public record WorkSchedule(String definition, Function<Instant, Optional<Instant
 	 * @throws IllegalArgumentException if the time to catch up is too short or too long
 	 */
 	public WorkSchedule {
-		if (catchUp.compareTo(SHORTEST) < 0 || catchUp.compareTo(Options.LONGEST) > 0) {
+		if (catchUp.compareTo(SHORTEST) < 0 || catchUp.compareTo(Pauses.LONGEST) > 0) {
 			throw new IllegalArgumentException("catchUp takes five seconds to a hundred years, and not " + catchUp);
 		}
 	}

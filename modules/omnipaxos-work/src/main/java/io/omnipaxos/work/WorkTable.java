@@ -199,7 +199,13 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	}
 
 	WorkRefusedException unknown(String id) {
-		return isInDatabase(id) ? NotLoadedException.of(id) : this.finished.forgotten(id);
+		return isInDatabase(id) ? notLoaded(id) : this.finished.forgotten(id);
+	}
+
+	static NotLoadedException notLoaded(String id) {
+		return new NotLoadedException(("The workflow '%s' may be in the table omnipaxos_workflow, which only the mode"
+				+ " 'database' reads. To leave that mode, move the logs with the storage tool of this release")
+			.formatted(id));
 	}
 
 	/** Returns whether only the database can tell if an id has a work. */
@@ -210,7 +216,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** Returns the work of an id, or {@code null} if the id is known to be free. */
 	@Nullable Work holderOf(String id) {
 		if (isInDatabase(id)) {
-			throw NotLoadedException.of(id);
+			throw notLoaded(id);
 		}
 		return this.works.get(id);
 	}

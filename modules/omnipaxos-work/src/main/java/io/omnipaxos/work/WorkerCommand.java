@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.UserCommand.Start;
 import org.jspecify.annotations.Nullable;
@@ -198,6 +199,20 @@ sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCommand<R
 			}
 			turns.last = this.time;
 			return true;
+		}
+
+	}
+
+	/** Raises the format level. A node of an older release stops at this command. */
+	record RaiseLevel(int level) implements WorkerCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			table.formatLevel = Math.max(table.level(), this.level);
+			if (table.queues == null && table.level() >= Release.V0_1_0) {
+				EagerAssignment.end(table, at);
+			}
+			return null;
 		}
 
 	}

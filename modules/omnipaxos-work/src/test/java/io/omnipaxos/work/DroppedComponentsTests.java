@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -79,7 +80,7 @@ class DroppedComponentsTests {
 	void theMapperOfTheApplicationReportsWhatItDropsButNoComputedGetter() {
 		Set<Component> dropped = new HashSet<>();
 		new Values(JsonMapper.shared()).read(Plan.class, "\t{\"use\": \"x\", \"empty\": false, \"coupon\": 1}",
-				dropped);
+				into(dropped));
 
 		assertThat(dropped).containsExactly(new Component(Plan.class, "coupon"));
 	}
@@ -89,7 +90,7 @@ class DroppedComponentsTests {
 		Basket basket = new Basket(List.of(new Card(1), new Card(2)), new Card(3), new Plan("x"));
 		Set<Component> dropped = new HashSet<>();
 
-		assertThat(Values.DEFAULT.read(Basket.class, Values.DEFAULT.write(Basket.class, basket), dropped))
+		assertThat(Values.DEFAULT.read(Basket.class, Values.DEFAULT.write(Basket.class, basket), into(dropped)))
 			.isEqualTo(basket);
 		assertThat(dropped).isEmpty();
 	}
@@ -97,10 +98,14 @@ class DroppedComponentsTests {
 	@Test
 	void aVisibleTypeIdHidesNoLossAndIsNoRenamedComponent() {
 		Set<Component> dropped = new HashSet<>();
-		Values.DEFAULT.read(Payment.class, "{\"type\": \"card\", \"cents\": 1, \"fee\": 2}", dropped);
+		Values.DEFAULT.read(Payment.class, "{\"type\": \"card\", \"cents\": 1, \"fee\": 2}", into(dropped));
 
 		assertThat(dropped).containsExactly(new Component(Card.class, "fee"));
 		assertThat(Values.DEFAULT.read(Payment.class, "{\"type\": \"card\"}")).isEqualTo(new Card(0));
+	}
+
+	private static BiConsumer<Class<?>, String> into(Set<Component> dropped) {
+		return (owner, name) -> dropped.add(new Component(owner, name));
 	}
 
 	@Test

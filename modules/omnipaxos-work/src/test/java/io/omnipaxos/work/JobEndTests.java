@@ -71,7 +71,7 @@ class JobEndTests {
 			return !this.hooks.calls.contains("undone");
 		});
 
-		this.cluster.pass(Attempt.OVERDUE);
+		this.cluster.pass(Stuck.OVERDUE);
 
 		passUntilCancelled(List.of("parent"));
 		assertThat(this.hooks.calls).containsExactly("deaf", "undone");

@@ -7,7 +7,7 @@ import java.util.Set;
 
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.CommandCheck;
-import io.omnipaxos.work.FormatUpgrade.RaiseLevel;
+import io.omnipaxos.work.WorkerCommand.RaiseLevel;
 import io.omnipaxos.work.RunCommand.End;
 import io.omnipaxos.work.SimulatedWorkers.Call;
 import io.omnipaxos.work.SimulatedWorkers.Node;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
-import io.omnipaxos.work.FormatUpgrade.RaiseLevel;
+import io.omnipaxos.work.WorkerCommand.RaiseLevel;
 import io.omnipaxos.work.Report.Called;
 import io.omnipaxos.work.Report.Returned;
 import io.omnipaxos.work.RunCommand.End;
@@ -264,7 +264,7 @@ final class SimulatedWorkers {
 			this.dispatcher.returned(run.method(), run.id());
 			dispatch();
 			if (SimulatedWorkers.this.failing.remove(run.id())) {
-				apply(new Store(run.id(), run.turn(), 0, JobStep.NAME,
+				apply(new Store(run.id(), run.turn(), 0, Names.JOB,
 						Step.failed(null, "broken", 1, Duration.ofMillis(100))));
 				finish(run, new Pause(run.id(), run.turn(), false, true));
 			}
