@@ -15,7 +15,7 @@ import org.springframework.util.unit.DataSize;
  *
  * @param maxSize Heap that all replicated states together may take, including workflows
  * and sessions. Warnings begin at 70% of it. By default, 60% of the heap beyond its first
- * 32 MB, or less if the application needs much of it.
+ * 32 MB.
  * @param eraseWithin Time after which a snapshot replaces the commands of a state at the
  * latest, so that deleted data leaves the storage.
  * @param retention Time after which the states of the application erase their events, and

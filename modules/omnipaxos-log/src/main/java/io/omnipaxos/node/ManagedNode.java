@@ -41,7 +41,7 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 
 	/**
 	 * Sets the heap that all replicated states together may take. The default is 60% of
-	 * the heap beyond its first 32 MB, or less if the application needs much of it.
+	 * the heap beyond its first 32 MB.
 	 */
 	public void maxStateSize(long bytes) {
 		this.runtime.stateRules().room().limit(bytes);
