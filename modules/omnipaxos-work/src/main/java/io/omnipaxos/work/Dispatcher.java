@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 import io.omnipaxos.work.WorkerCommand.Limit;
@@ -35,6 +36,9 @@ final class Dispatcher {
 
 	/** A method gets so many threads although slow steps of others have all the rest. */
 	private static final int RESERVE = 8;
+
+	/** Beyond so many works, the room of a method only grows while they make progress. */
+	private static final int FIRST_ROOM = 200;
 
 	private static final long PATIENCE = Duration.ofSeconds(1).toNanos();
 
@@ -192,8 +196,10 @@ final class Dispatcher {
 	/**
 	 * Returns how many works of a method this worker should hold. An idle method has the
 	 * room of an idle worker, so that most rooms stay the same from report to report.
+	 * @param blocked counts its runs that wait for a connection. With virtual threads,
+	 * one worker would otherwise take a whole backlog that others could run
 	 */
-	Room room(String method) {
+	Room room(String method, IntSupplier blocked) {
 		Slots slots = this.jobs.get(method);
 		boolean shared = sharesSlots(method);
 		int all = shared ? this.concurrency : this.threads;
@@ -201,6 +207,10 @@ final class Dispatcher {
 		int free = (this.queue.taken(method) + waiting(method) == 0) ? all
 				: all - (shared ? this.takenSlots : this.takenThreads);
 		int now = Math.max(own + Math.max(free, isNext(method) ? 1 : 0), shared ? 1 : RESERVE);
+		if (!shared && now > FIRST_ROOM) {
+			int active = (own >= FIRST_ROOM / 2) ? own - blocked.getAsInt() : 0;
+			now = Math.min(now, Math.max(FIRST_ROOM, 2 * Integer.highestOneBit(Math.max(0, active))));
+		}
 		return (slots == null) ? new Room(now, 0)
 				: new Room(shared ? now : Math.min(now, slots.own()), slots.prefetch().jobs(this.nanoTime.getAsLong()));
 	}

@@ -230,7 +230,11 @@ final class RunThreads {
 	}
 
 	synchronized Room room(String method) {
-		Room room = this.dispatcher.room(method);
+		Room room = this.dispatcher.room(method,
+				() -> (int) this.setup.runs.values()
+					.stream()
+					.filter((run) -> run.isQueued() && run.work.method().equals(method))
+					.count());
 		return new Room(room.now() + this.following.getOrDefault(method, 0), room.prefetched());
 	}
 

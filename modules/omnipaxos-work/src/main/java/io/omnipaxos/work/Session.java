@@ -176,6 +176,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		Map<Boolean, List<Ticket>> bySuspicion = this.table.readAfter(index, (works) -> tickets(works, own)).join();
 		this.runs.addAll(bySuspicion.getOrDefault(false, List.of()));
 		bySuspicion.getOrDefault(true, List.of()).forEach((run) -> this.runs.add(run, true));
+		report();
 	}
 
 	/** Events don't name the methods of their works. */

@@ -177,6 +177,15 @@ class DispatcherTests {
 		assertThat(this.dispatcher.dispatch()).hasSize(200);
 	}
 
+	@Test
+	void theRoomForThousandsOfThreadsOnlyGrowsWhileRunsMakeProgress() {
+		this.dispatcher = new Dispatcher(8, 10_000, JOBS, () -> 0);
+		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(200);
+		add("order", 1024, HOUR);
+		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(2048);
+		assertThat(this.dispatcher.room("order", () -> 1017).total()).isEqualTo(200);
+	}
+
 	private void add(String method, int count, int duration) {
 		IntStream.range(0, count).forEach((any) -> {
 			int number = this.durations.size();
