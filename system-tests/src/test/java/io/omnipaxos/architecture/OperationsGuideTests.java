@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,18 @@ class OperationsGuideTests {
 
 	private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
 
+	/** Read once, as several classes search it. */
+	private static final String CODE = JOINED_LITERALS
+		.matcher(
+				Project.sources("src/main/java").stream().map(OperationsGuideTests::read).collect(Collectors.joining()))
+		.replaceAll("");
+
+	private static final List<String> METERS = Project.sources("src/main/java")
+		.stream()
+		.filter((file) -> file.toString().endsWith("Metrics.java") || file.endsWith("ObservedSteps.java"))
+		.flatMap((file) -> find(METER, read(file)))
+		.toList();
+
 	private final String guide = Stream
 		.of("operate/actuator", "operate/alerts", "operate/troubleshooting", "operate/upgrading", "log/members",
 				"log/lost-disk", "log/storages", "reference/metrics")
@@ -58,8 +71,8 @@ class OperationsGuideTests {
 
 	@Test
 	void fieldsAndTypesAreNamedSo() {
-		assertThat(find(NAME, this.guide)).isNotEmpty()
-			.allMatch((name) -> Pattern.compile("\\b" + name + "\\b").matcher(this.code).find());
+		Set<String> words = Pattern.compile("\\W+").splitAsStream(this.code).collect(Collectors.toSet());
+		assertThat(find(NAME, this.guide)).isNotEmpty().allMatch(words::contains);
 	}
 
 	@Test
@@ -100,18 +113,12 @@ class OperationsGuideTests {
 
 	/** Returns all sources, with every literal in one piece. */
 	static String code() {
-		return JOINED_LITERALS.matcher(
-				Project.sources("src/main/java").stream().map(OperationsGuideTests::read).collect(Collectors.joining()))
-			.replaceAll("");
+		return CODE;
 	}
 
 	/** Returns the names of all meters. */
 	static List<String> meters() {
-		return Project.sources("src/main/java")
-			.stream()
-			.filter((file) -> file.toString().endsWith("Metrics.java") || file.endsWith("ObservedSteps.java"))
-			.flatMap((file) -> find(METER, read(file)))
-			.toList();
+		return METERS;
 	}
 
 	private static Stream<String> find(Pattern pattern, String text) {
