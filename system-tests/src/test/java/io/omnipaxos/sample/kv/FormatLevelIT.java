@@ -38,6 +38,8 @@ class FormatLevelIT {
 
 	private final AtomicInteger orders = new AtomicInteger(WAITING);
 
+	private final Launches launches = Launches.ofThisTest();
+
 	private volatile boolean over;
 
 	@AfterEach
@@ -101,7 +103,7 @@ class FormatLevelIT {
 			int number = this.orders.getAndIncrement();
 			this.cluster.start("order", number);
 			this.cluster.answer(number - WAITING);
-			Pause.of(Duration.ofMillis(50));
+			this.launches.rest(Duration.ofMillis(50));
 		}
 	}
 
