@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #onMessageDuringWrite} and {@link #drainDuringWrite()} are. Not thread-safe.
  * After an exception that is not documented, the replica must not be used any more.
  * <p>
- * Source: {@code OmniPaxos} of the Rust library. This class has its methods, and further ones for reads, members and repairs.
+ * Source: {@code OmniPaxos} of the Rust library. This class has its methods, and further
+ * ones for reads, members and repairs.
  */
 public final class OmniPaxos {
 

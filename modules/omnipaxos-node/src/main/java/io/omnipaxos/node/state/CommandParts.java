@@ -24,16 +24,13 @@ record CommandParts(List<String> names, long bits) {
 	/** There would be too few bits for each component. */
 	private static final int MOST = 16;
 
-	static CommandParts of(SortedMap<String, Integer> parts) {
-		return of(List.copyOf(parts.keySet()), parts.values().stream().mapToInt(Integer::intValue).toArray());
-	}
-
 	/**
 	 * Returns the parts of a command.
-	 * @param names names of the components, in order
-	 * @param parts a digest of each value
+	 * @param digests a digest of each value, by the name of its component
 	 */
-	static CommandParts of(List<String> names, int[] parts) {
+	static CommandParts of(SortedMap<String, Integer> digests) {
+		List<String> names = List.copyOf(digests.keySet());
+		int[] parts = digests.values().stream().mapToInt(Integer::intValue).toArray();
 		if (parts.length == 0 || parts.length > MOST) {
 			return (parts.length == 0) ? NONE : UNKNOWN;
 		}

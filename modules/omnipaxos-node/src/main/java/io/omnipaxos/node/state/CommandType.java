@@ -118,12 +118,6 @@ final class CommandType<S> {
 
 	/** Returns the parts of a command, which identify a repetition. */
 	CommandParts parts(Command<? super S, ?> command) {
-		PlainPrint<Command<? super S, ?>> quick = this.commands.plain();
-		CommandParts plainly = (quick != null) ? quick.parts(command) : null;
-		return (plainly != null) ? plainly : partsOfAny(command);
-	}
-
-	private CommandParts partsOfAny(Command<? super S, ?> command) {
 		CommandParts parts = CommandParts.of(this.vocabulary.parts(command));
 		CommandParts latest = this.latestParts;
 		if (parts.names().equals(latest.names())) {

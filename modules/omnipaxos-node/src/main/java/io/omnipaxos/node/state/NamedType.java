@@ -8,8 +8,6 @@ import java.util.stream.Collectors;
 
 import io.omnipaxos.objects.internal.json.Flaw;
 import io.omnipaxos.objects.internal.json.JsonCodec;
-import io.omnipaxos.objects.internal.json.PlainRecords;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A type whose values are stored with its name: their codec and their comparison.
@@ -22,9 +20,6 @@ final class NamedType<T> {
 	private final String name;
 
 	private final JsonCodec<T> codec;
-
-	/** Codec for plain records, once one was read. */
-	private volatile @Nullable PlainPrint<T> plain;
 
 	/**
 	 * Checks a type.
@@ -73,26 +68,11 @@ final class NamedType<T> {
 		return this.codec.decode(bytes, from);
 	}
 
-	/** Returns a faster codec for plain records. */
-	@Nullable PlainPrint<T> plain() {
-		PlainRecords<T> records = (this.plain == null) ? this.codec.plain() : null;
-		if (records != null) {
-			this.plain = new PlainPrint<>(this.name, records);
-		}
-		return this.plain;
-	}
-
 	/**
 	 * Returns a digest of a value, which is the same for every version and in every
 	 * location.
 	 */
 	long print(T value, byte[] content) {
-		PlainPrint<T> quick = plain();
-		Long plainly = (quick != null) ? quick.print(content) : null;
-		return (plainly != null) ? plainly : printOfAny(value, content);
-	}
-
-	private long printOfAny(T value, byte[] content) {
 		// A text may contain the word as well, which does no harm.
 		boolean mayHoldNull = new String(content, StandardCharsets.ISO_8859_1).contains("null");
 		return RequestPrint.of(this.name, mayHoldNull ? this.codec.encodePresent(value) : content);

@@ -89,7 +89,7 @@ final class RequestPrint {
 	}
 
 	/** Includes the length, so that the text can't be confused with something else. */
-	static String text(String text) {
+	private static String text(String text) {
 		return text.length() + ":" + text;
 	}
 

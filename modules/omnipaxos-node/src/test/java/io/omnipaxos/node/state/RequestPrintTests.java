@@ -9,12 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.omnipaxos.objects.internal.json.Vocabulary;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -60,41 +59,20 @@ class RequestPrintTests {
 			.isEqualTo(print(patch, new Patch(new TreeMap<>(removesA.changes()), List.of())));
 	}
 
-	/**
-	 * The first release that stored prints created them from JSON, and such nodes may be
-	 * running.
-	 */
+	/** States store them, and these are the numbers that release 0.0.7 computes. */
 	@Test
-	void plainRecordsHaveThePrintsThatTheirJsonHas() {
-		Random random = new Random(7);
-		List<String> texts = List.of("", "null", "a \"b\" \\", "\u00e9\u4e2d\ud83d\ude00", "plain text", "\n");
-		assertLikeAny(Amount.class, new Amount(4));
-		assertLikeAny(Transfer.class, new Transfer(null, 1, 2, true, "b"));
-		for (int i = 0; i < 200; i++) {
-			assertLikeAny(Transfer.class,
-					new Transfer(texts.get(random.nextInt(texts.size())), random.nextLong() >> random.nextInt(64),
-							random.nextInt() >> random.nextInt(32), random.nextBoolean(),
-							texts.get(random.nextInt(texts.size()))));
-		}
-	}
+	void printsAndPartsStayTheSame() {
+		Payment payment = new Payment(new UUID(1, 2), Instant.parse("2024-02-29T10:15:30.120Z"),
+				LocalDate.of(2024, 3, 1), new BigDecimal("12.50"), Method.CARD);
 
-	@Test
-	void soHaveRecordsWithIdsTimesAmountsAndConstants() {
-		Random random = new Random(8);
-		for (int i = 0; i < 100; i++) {
-			assertLikeAny(Payment.class,
-					new Payment(new UUID(random.nextLong(), random.nextLong()),
-							Instant.EPOCH.plusNanos(random.nextLong()), LocalDate.ofEpochDay(random.nextInt(50_000)),
-							BigDecimal.valueOf(random.nextInt(), random.nextInt(-3, 20)), Method.CARD));
-		}
-		assertLikeAny(Rent.class, new Rent(ChronoUnit.HALF_DAYS));
-	}
-
-	/** Such records are read without Jackson, but have never had the quick prints. */
-	@Test
-	void soHaveRecordsWithANameOrAnInnerRecord() {
-		assertLikeAny(Refund.class, new Refund(4));
-		assertLikeAny(Wrap.class, new Wrap(GIFT));
+		assertThat(Stream
+			.of(new Amount(4), new Transfer("a \"b\" \\", -1, 2, true, "null"),
+					new Transfer(null, 1, 2, false, "\u00e9"), payment, new Rent(ChronoUnit.HALF_DAYS), new Refund(4),
+					new Wrap(GIFT), new Ping())
+			.map(RequestPrintTests::printAndParts)).containsExactly("f837949ccb7360fb 370e49d9835934e4",
+					"3ba8f123e403cc2c 7830dee599e28e0", "33280d6f53c89a04 8208e59ebce700f7",
+					"eb83e8e2ea329e16 148f8a4b8a2f5c8", "73a60733df5e31a8 29c8c9d3a3cda1d6",
+					"b7c18a14b4cd1561 370e49d981ff8f6f", "7ea24e22694862a8 197578389e378471", "c19a3fa313c66298 1");
 	}
 
 	@Test
@@ -106,18 +84,13 @@ class RequestPrintTests {
 		assertThat(with.isMoreOrLessThan(without)).isTrue();
 		assertThat(without.isMoreOrLessThan(without)).isFalse();
 		assertThat(with.isMoreOrLessThan(CommandParts.UNKNOWN)).isFalse();
-		assertLikeAny(Ping.class, new Ping());
+
 	}
 
-	private static void assertLikeAny(Class<?> form, Command<Object, Integer> command) {
-		CommandType<Object> type = type(form);
-		byte[] content = type.encode(command);
+	private static String printAndParts(Command<Object, Integer> command) {
+		CommandType<Object> type = type(command.getClass());
 		type.decode(type.encode(command), 0);
-
-		assertThat(type.parts(command)).isEqualTo(CommandParts.of(new Vocabulary("order", form).parts(command)));
-		if (!new String(content).contains(":null")) {
-			assertThat(type.print(command, content)).isEqualTo(RequestPrint.of("order", content));
-		}
+		return "%x %x".formatted(print(type, command), type.parts(command).bits());
 	}
 
 	private static CommandType<Object> type(Class<?> command) {

@@ -21,13 +21,11 @@ final class EvolutionModule extends SimpleModule {
 
 	private static final long serialVersionUID = 1L;
 
-	static final String NAME = "omnipaxos-evolution";
-
 	private static final List<Class<?>> PRIMITIVES = List.of(boolean.class, byte.class, short.class, char.class,
 			int.class, long.class, float.class, double.class);
 
 	EvolutionModule() {
-		super(NAME);
+		super("omnipaxos-evolution");
 		PRIMITIVES.forEach(this::addPrimitive);
 		addKeySerializer(String.class, new KeyWriter());
 		setDeserializerModifier(new Modifier());

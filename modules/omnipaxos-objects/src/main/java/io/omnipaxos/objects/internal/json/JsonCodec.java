@@ -38,7 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class JsonCodec<T> {
 
-	static final byte BY_NAME = ' ';
+	private static final byte BY_NAME = ' ';
 
 	private static final int LARGE = 1 << 20;
 
@@ -71,25 +71,10 @@ public final class JsonCodec<T> {
 	/** Classes of which a value was restored correctly. */
 	private final Set<Class<?>> tried = ConcurrentHashMap.newKeySet();
 
-	/**
-	 * Reads and writes simple records faster than Jackson; {@code null} if the type is
-	 * not simple.
-	 */
-	private volatile @Nullable PlainRecords<T> plain;
-
-	/**
-	 * Whether Jackson has read a value with the same result, as a check of {@code plain}.
-	 */
-	private volatile boolean plainIsRight;
-
-	/** Whether Jackson has written a value with the same result. */
-	private volatile boolean plainIsWrittenRight;
-
 	private JsonCodec(JsonMapper mapper, Type type, boolean wholly) {
 		this(mapper, type, wholly, LogMapper.isOwn(mapper), false);
 	}
 
-	@SuppressWarnings("unchecked")
 	private JsonCodec(JsonMapper mapper, Type type, boolean wholly, boolean own, boolean exact) {
 		this.type = mapper.constructType(type);
 		this.wholly = wholly;
@@ -102,8 +87,6 @@ public final class JsonCodec<T> {
 		this.textReader = wholly ? reading.withHandler(new NothingUnknown()) : reading;
 		this.reader = this.own ? this.textReader.without(EnumFeature.READ_ENUMS_USING_TO_STRING) : this.textReader;
 		this.survey = TypeSurvey.of(mapper, this.type);
-		this.plain = (this.own && LogMapper.isPlain(mapper))
-				? (PlainRecords<T>) PlainRecords.of(this.type.getRawClass()) : null;
 	}
 
 	/** Returns a codec for a type, generic or not. */
@@ -198,20 +181,6 @@ public final class JsonCodec<T> {
 	}
 
 	private byte[] write(T value, int from) {
-		PlainRecords<T> quick = this.plain;
-		byte[] plainly = (quick != null) ? quick.write(value, from) : null;
-		if (plainly != null && this.plainIsWrittenRight) {
-			return plainly;
-		}
-		byte[] bytes = writeWithJackson(value, from);
-		if (plainly != null) {
-			this.plainIsWrittenRight = Arrays.equals(plainly, bytes);
-			this.plain = this.plainIsWrittenRight ? quick : null;
-		}
-		return bytes;
-	}
-
-	private byte[] writeWithJackson(T value, int from) {
 		byte[] json = write(this.writer, value);
 		boolean marked = this.survey.hasEnums();
 		if (from == 0 && !marked) {
@@ -289,23 +258,10 @@ public final class JsonCodec<T> {
 	}
 
 	private T decode(byte[] bytes, int from, UnaryOperator<ObjectReader> settings) {
-		PlainRecords<T> quick = this.plain;
-		T value = (quick != null) ? quick.read(bytes, from) : null;
-		if (value != null && this.plainIsRight) {
-			return value;
-		}
-		T read = decodeWithJackson((from > 0) ? Arrays.copyOfRange(bytes, from, bytes.length) : bytes, settings);
-		if (value != null) {
-			this.plainIsRight = value.equals(read);
-			this.plain = this.plainIsRight ? quick : null;
-		}
-		return read;
-	}
-
-	private T decodeWithJackson(byte[] bytes, UnaryOperator<ObjectReader> settings) {
-		ObjectReader reading = (bytes.length > 0 && bytes[0] == BY_NAME) ? this.reader : this.textReader;
+		ObjectReader reading = (bytes.length > from && bytes[from] == BY_NAME) ? this.reader : this.textReader;
 		try {
-			return some(read(settings.apply(reading), bytes));
+			return some(
+					read(settings.apply(reading), (from > 0) ? Arrays.copyOfRange(bytes, from, bytes.length) : bytes));
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException("Not a %s: %s".formatted(name(), ex.getMessage()), ex);
@@ -345,15 +301,6 @@ public final class JsonCodec<T> {
 	public byte[] encodePresent(T value) {
 		return write(LogMapper.WITHOUT_ABSENT.writerFor(this.type).without(EnumFeature.WRITE_ENUMS_USING_TO_STRING),
 				value);
-	}
-
-	/**
-	 * Returns a fast reader for the components of flat records, or {@code null} if only
-	 * Jackson can read them, or has not confirmed the result yet.
-	 */
-	public @Nullable PlainRecords<T> plain() {
-		PlainRecords<T> quick = this.plain;
-		return (this.plainIsRight && quick != null && quick.isFlat()) ? quick : null;
 	}
 
 	/**

@@ -1,7 +1,5 @@
 package io.omnipaxos.objects.internal.json;
 
-import java.util.Set;
-
 import com.fasterxml.jackson.annotation.JsonInclude;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
@@ -29,8 +27,6 @@ final class LogMapper {
 	private static final String SETS = "omnipaxos-sets";
 
 	private static final String MAPS = "omnipaxos-maps";
-
-	private static final Set<String> OWN_MODULES = Set.of(EvolutionModule.NAME, SETS, ReadInOrder.NAME);
 
 	private static final JsonFactory JSON = JsonFactory.builder()
 		.streamReadConstraints(readingWhateverIsWritten())
@@ -108,14 +104,6 @@ final class LogMapper {
 	 */
 	static boolean isOwn(JsonMapper mapper) {
 		return mapper == INSTANCE || mapper == WITHOUT_COMPUTED || mapper == IN_ORDER;
-	}
-
-	/**
-	 * Returns whether texts and numbers are read in Jackson's own way, not by a module on
-	 * the class path.
-	 */
-	static boolean isPlain(JsonMapper mapper) {
-		return mapper.registeredModules().stream().allMatch((module) -> OWN_MODULES.contains(module.getModuleName()));
 	}
 
 	/**

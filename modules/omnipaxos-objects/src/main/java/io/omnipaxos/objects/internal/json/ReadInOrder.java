@@ -22,13 +22,11 @@ import tools.jackson.databind.module.SimpleModule;
  */
 final class ReadInOrder extends AbstractTypeResolver {
 
-	static final String NAME = "omnipaxos-order";
-
 	private static final Map<Class<?>, Class<?>> LINKED = Map.of(Set.class, LinkedHashSet.class, AbstractSet.class,
 			LinkedHashSet.class, HashSet.class, LinkedHashSet.class, HashMap.class, LinkedHashMap.class);
 
 	static JsonMapper addTo(JsonMapper mapper) {
-		return mapper.rebuild().addModule(new SimpleModule(NAME) {
+		return mapper.rebuild().addModule(new SimpleModule("omnipaxos-order") {
 
 			private static final long serialVersionUID = 1L;
 

@@ -122,7 +122,7 @@ public final class Vocabulary {
 	}
 
 	/** Returns the hash of a component that contains only a text. */
-	public static int part(String text) {
+	private static int part(String text) {
 		return 31 * text.hashCode() + 7 + THERE;
 	}
 
