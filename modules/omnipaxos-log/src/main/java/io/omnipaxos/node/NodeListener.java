@@ -5,9 +5,9 @@ import io.omnipaxos.core.TakeOver;
 import io.omnipaxos.core.model.Ballot;
 
 /**
- * Receives events of a node's logs. Called on the log's own thread, or on the thread that
- * reads a peer's messages. A listener must not block them; exceptions are logged. A
- * listener may end the process, or close the node, which then stops on another thread.
+ * Receives events of a node's logs. Called on the log's own thread, which a listener must
+ * not block; exceptions are logged. A listener may end the process, or close the node,
+ * which then stops on another thread.
  */
 public interface NodeListener {
 

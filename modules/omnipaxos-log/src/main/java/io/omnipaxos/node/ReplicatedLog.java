@@ -17,13 +17,13 @@ import io.omnipaxos.core.model.NodeId;
  * A log that is the same on every node of the cluster. This is the view of one node.
  * <p>
  * All methods may be called from any thread. Those that return a future never block. The
- * future completes on the log's own thread or, on a node with one log, on the thread that
- * reads a peer's messages. A callback blocks the log and those messages, so one that
- * waits must switch to another thread: if it waits for the same log, it blocks
- * permanently. Those that return entries read from the storage in the caller's thread;
- * they throw {@link ReplicaStoppedException} while this node's replica is not running,
- * {@link IllegalArgumentException} if the codec can't decode an entry, and
- * {@link io.omnipaxos.core.storage.StorageException} if the storage can't read it.
+ * future completes on the log's own thread, unless the request is refused at once. A
+ * callback blocks the log, so one that waits must switch to another thread: if it waits
+ * for the same log, it blocks permanently. Those that return entries read from the
+ * storage in the caller's thread; they throw {@link ReplicaStoppedException} while this
+ * node's replica is not running, {@link IllegalArgumentException} if the codec can't
+ * decode an entry, and {@link io.omnipaxos.core.storage.StorageException} if the storage
+ * can't read it.
  *
  * @param <T> type of the entries
  */

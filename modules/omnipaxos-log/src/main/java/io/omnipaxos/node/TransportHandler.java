@@ -19,9 +19,9 @@ public interface TransportHandler {
 	void received(String log, List<Envelope> messages);
 
 	/**
-	 * Receives messages like {@link #received}, on a thread that may block. The task that
-	 * this returns does the work of an idle log on the calling thread, which is faster
-	 * than waking the log's own thread. It may wait for a disk or a callback.
+	 * Receives messages like {@link #received}. The task that this returns answers the
+	 * heartbeats of idle logs on the calling thread, which is cheaper than waking their
+	 * own threads. It neither writes to a storage nor runs a callback.
 	 * @param log name of the log
 	 * @param messages messages, in the order in which they arrived
 	 * @return task that the calling thread has to run before it waits for more messages,

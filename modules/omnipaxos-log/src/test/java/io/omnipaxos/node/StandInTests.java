@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -30,8 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The thread that reads from a peer does the work of a log whose own thread sleeps. If it
- * is blocked, this delays no other log.
+ * The thread that reads from a peer only answers heartbeats, so a log that is blocked
+ * delays no other one.
  */
 class StandInTests {
 
@@ -61,10 +62,15 @@ class StandInTests {
 	}
 
 	@Test
-	void anAppendIsAnsweredByTheThreadThatReadsFromAPeer() {
-		ReplicatedLog<String> log = start(N1, memory(), TEXTS).log(TEXTS);
-		start(N2, memory(), TEXTS);
-		await().until(() -> isReader(resultOf(log.append("text").thenApply((appended) -> Thread.currentThread()))));
+	void theThreadThatReadsFromAPeerNeitherWritesNorRunsCallbacks() {
+		Set<String> threads = ConcurrentHashMap.newKeySet();
+		Runnable note = () -> threads.add(Thread.currentThread().getName());
+		ReplicatedLog<String> log = start(N1, writing("texts", note), TEXTS).log(TEXTS);
+		start(N2, writing("texts", note), TEXTS);
+		for (int i = 0; i < 200; i++) {
+			resultOf(log.append("text").thenRun(note));
+		}
+		assertThat(threads).contains("omnipaxos-texts-1").doesNotContain(READER);
 	}
 
 	@Test
@@ -96,10 +102,10 @@ class StandInTests {
 	}
 
 	@Test
-	void aWriteThatFailsInTheThreadOfAReaderStopsTheReplica() {
+	void aWriteThatFailsStopsTheReplica() {
 		ReplicatedLog<String> log = start(N1, memory(), TEXTS).log(TEXTS);
 		OmniPaxosNode failing = start(N2, writing("texts", () -> {
-			if (log.indexes().decided() > 0 && isReader(Thread.currentThread())) {
+			if (log.indexes().decided() > 0) {
 				throw new StorageException("disk full", null);
 			}
 		}), TEXTS);
@@ -112,13 +118,13 @@ class StandInTests {
 	}
 
 	@Test
-	void aCallbackInTheThreadOfAReaderMayStopTheNode() {
+	void aCallbackMayStopTheNode() {
 		OmniPaxosNode node = start(N1, memory(), TEXTS);
 		start(N2, memory(), TEXTS);
 		CompletableFuture<Boolean> own = new CompletableFuture<>();
 		await().until(() -> {
 			node.log(TEXTS).append("last").thenRun(() -> {
-				if (isReader(Thread.currentThread())) {
+				if (Thread.currentThread().getName().equals("omnipaxos-texts-1")) {
 					own.complete(node.isOwnThread());
 					node.stop(Duration.ZERO);
 				}
@@ -127,10 +133,6 @@ class StandInTests {
 		});
 		assertThat(own).isCompletedWithValue(true);
 		await().until(() -> node.log(TEXTS).append("too late").isCompletedExceptionally());
-	}
-
-	private static boolean isReader(Thread thread) {
-		return thread.getName().equals(READER);
 	}
 
 	private void hang() {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of a replica's thread. Any thread can add to it without blocking. The
- * replica's thread empties it, or another one while that sleeps: one at a time.
+ * replica's thread empties it. While that of an idle log sleeps, another one may
+ * {@link #standIn stand in} for it: one at a time.
  * <p>
  * The number of messages is limited here, and others are dropped: peers send them again.
  * Appends and reads have their limits where they are requested, and control requests are
@@ -50,8 +51,8 @@ final class Inbox {
 	private final Queue<Batch> seen = new ArrayDeque<>();
 
 	/**
-	 * Whether the thread that empties this queue is in {@link #pollUntil}. It remains the
-	 * worker while it sleeps there, so new work has to wake it all the same.
+	 * Whether the replica's thread is in {@link #pollUntil}. It remains the worker while
+	 * it sleeps there, so new work has to wake it all the same.
 	 */
 	private volatile boolean polling;
 
@@ -100,16 +101,6 @@ final class Inbox {
 		this.thread = Thread.currentThread();
 	}
 
-	/** Returns whether the calling thread is the one that empties this queue. */
-	boolean isWorker() {
-		return this.worker.get() == Thread.currentThread();
-	}
-
-	/** Returns the thread that empties this queue, or {@code null} if none does. */
-	@Nullable Thread worker() {
-		return this.worker.get();
-	}
-
 	/**
 	 * Has the calling thread do the waiting work in place of the replica's thread, if
 	 * that sleeps.
@@ -145,8 +136,6 @@ final class Inbox {
 
 	/** Returns the role to the replica's thread, which may have new work. */
 	private void leave() {
-		// A callback may have interrupted the thread, which could then not wait.
-		Thread.interrupted();
 		this.worker.set(null);
 		VarHandle.fullFence();
 		if (hasWork()) {
@@ -324,7 +313,7 @@ final class Inbox {
 
 	/**
 	 * Runs an action whenever there may be something new, until a write has ended. For
-	 * the thread that empties this queue, which remains that meanwhile.
+	 * the replica's thread, which remains the worker meanwhile.
 	 */
 	void pollUntil(CompletableFuture<?> written, Runnable action) {
 		Thread current = Thread.currentThread();
@@ -363,8 +352,10 @@ final class Inbox {
 			}
 			Thread.onSpinWait();
 		}
+		// A callback may have interrupted the thread, which could then not wait.
+		Thread.interrupted();
 		leave();
-		while (!isWorker()) {
+		while (this.worker.get() != Thread.currentThread()) {
 			LockSupport.park(this);
 		}
 		Runnable task = this.left;
@@ -387,7 +378,7 @@ final class Inbox {
 			LockSupport.unpark(this.thread);
 		}
 		else if (this.polling) {
-			LockSupport.unpark(this.worker.get());
+			LockSupport.unpark(this.thread);
 		}
 	}
 

@@ -22,12 +22,12 @@ import io.omnipaxos.support.internal.threads.OccasionalThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One log on one node, with its thread, the only one that uses the protocol.
+ * One log on one node, with its thread, which alone runs callbacks and waits for writes.
  * <p>
  * The thread runs {@link #work()}: it passes everything in the inbox to the protocol, and
  * executes the protocol's actions. While the storage writes, the next batch accumulates;
- * only reads and decisions don't wait for a slow one. Other threads never block here,
- * unless they {@link #standIn()}.
+ * only reads and decisions don't wait for a slow one. Other threads never block here.
+ * They only use the protocol to {@link #standInBriefly()}.
  */
 public final class Replica {
 
@@ -126,25 +126,11 @@ public final class Replica {
 		}
 	}
 
-	/** Accepts messages of a peer, for a caller that does the work itself afterwards. */
+	/** Accepts messages of a peer, for a caller that stands in afterwards. */
 	public void put(List<Envelope> envelopes) {
 		this.lateReplies.received(envelopes);
 		if (!this.inbox.put(envelopes)) {
 			this.counters.dropped(envelopes.size());
-		}
-	}
-
-	/**
-	 * Does the waiting work if the log's thread sleeps, because waking it takes longer.
-	 * Callbacks and a fast disk may delay the caller. A slow one does not, as the caller
-	 * has to receive the messages that are handled during a write.
-	 */
-	public void standIn() {
-		if (this.writer.isSlow()) {
-			this.inbox.wake();
-		}
-		else {
-			this.inbox.standIn(this::workOnce);
 		}
 	}
 
@@ -272,7 +258,7 @@ public final class Replica {
 	 * Returns whether the caller is the replica's thread, which can't wait for itself.
 	 */
 	public boolean isCaller() {
-		return this.inbox.isWorker();
+		return Thread.currentThread() == this.thread;
 	}
 
 	/**
@@ -294,12 +280,7 @@ public final class Replica {
 		if (this.thread.getState() == Thread.State.NEW) {
 			this.done.complete(null);
 		}
-		return new ReplicaEnd(this.thread, this::worker, this.done, this::close);
-	}
-
-	private @Nullable Thread worker() {
-		Thread writing = this.writer.writing();
-		return (writing != null) ? writing : this.inbox.worker();
+		return new ReplicaEnd(this.thread, this.writer::writing, this.done, this::close);
 	}
 
 	private void close() {

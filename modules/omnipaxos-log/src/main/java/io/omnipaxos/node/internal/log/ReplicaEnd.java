@@ -19,7 +19,7 @@ final class ReplicaEnd {
 
 	private final Thread thread;
 
-	private final Supplier<@Nullable Thread> worker;
+	private final Supplier<@Nullable Thread> writing;
 
 	private final CompletableFuture<Void> done;
 
@@ -30,13 +30,13 @@ final class ReplicaEnd {
 	/**
 	 * Waits for the end of a replica that has been told to stop.
 	 * @param thread its thread
-	 * @param worker returns the thread that does its work at the moment, or {@code null}
+	 * @param writing returns the thread that is writing to its storage, or {@code null}
 	 * @param done completes when that thread no longer uses the storage
 	 * @param close closes the storage
 	 */
-	ReplicaEnd(Thread thread, Supplier<@Nullable Thread> worker, CompletableFuture<Void> done, Runnable close) {
+	ReplicaEnd(Thread thread, Supplier<@Nullable Thread> writing, CompletableFuture<Void> done, Runnable close) {
 		this.thread = thread;
-		this.worker = worker;
+		this.writing = writing;
 		this.done = done;
 		this.closed = new FutureTask<>(() -> {
 			this.done.join();
@@ -65,7 +65,7 @@ final class ReplicaEnd {
 
 	/** Returns a description of where the thread is, for the log. */
 	Exception holdUp() {
-		Thread slow = this.done.isDone() ? this.closing : Objects.requireNonNullElse(this.worker.get(), this.thread);
+		Thread slow = this.done.isDone() ? this.closing : Objects.requireNonNullElse(this.writing.get(), this.thread);
 		Exception holdUp = new IllegalStateException("Thread %s is blocked".formatted(slow.getName()));
 		holdUp.setStackTrace(slow.getStackTrace());
 		return holdUp;

@@ -43,10 +43,6 @@ final class StorageWriter {
 		this.counters = counters;
 	}
 
-	boolean isSlow() {
-		return this.meanNanos >= SLOW_NANOS;
-	}
-
 	/** Returns the thread that is writing, or {@code null}. */
 	@Nullable Thread writing() {
 		return this.writing;
@@ -57,7 +53,7 @@ final class StorageWriter {
 	 * @param meanwhile runs in the calling thread if another one writes
 	 */
 	void write(List<StorageOp> ops, Meanwhile meanwhile) {
-		if (!isSlow()) {
+		if (this.meanNanos < SLOW_NANOS) {
 			write(ops);
 			return;
 		}

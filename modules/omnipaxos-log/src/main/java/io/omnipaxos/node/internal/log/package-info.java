@@ -6,11 +6,17 @@
  * {@code Appends}, {@code Reads} and {@code Compactions} create the requests and answer
  * them. {@code ReplicaView} is what other threads see.
  * <p>
- * One thread at a time touches the protocol, and it waits for nothing but a write. "The
- * log's thread" means that one. While the log's own thread sleeps, the reader of a peer's
- * stream may take its role ({@code Replica.standIn}), and then also runs callbacks. The
- * thread of the ticks only takes it for the heartbeats of an idle log. Every request is
- * answered once.
+ * One thread at a time touches the protocol. Only the log's own thread runs callbacks,
+ * and it waits for nothing but a write. There are two cases in which another thread helps
+ * it:
+ * <ul>
+ * <li>While the thread of an idle log sleeps, the thread of the ticks and the readers of
+ * peers exchange its heartbeats ({@code Replica.standInBriefly}). They hand everything
+ * else back to it.</li>
+ * <li>A slow storage is written by a thread of its own ({@code StorageWriter}), which
+ * never touches the protocol. The log's thread serves reads and decisions meanwhile.</li>
+ * </ul>
+ * Every request is answered once.
  */
 @NullMarked
 package io.omnipaxos.node.internal.log;

@@ -40,20 +40,17 @@ final class Arrivals {
 	}
 
 	/**
-	 * Delivers messages from a thread that may block, and returns the next task of that
-	 * thread. If a disk or callback hangs, all later messages of the thread are blocked.
-	 * If they may belong to another log, the logs' own threads do the work instead,
-	 * except for answering heartbeats.
+	 * Delivers messages from the reader of a stream, and returns its next task. It only
+	 * answers heartbeats itself, because a disk or callback that hangs would block all
+	 * later messages of the stream.
 	 */
-	Runnable bringAndWork(String log, List<Envelope> messages) {
-		Map<String, Replica> all = this.replicas.get();
-		Replica only = (all.size() == 1) ? all.get(log) : null;
-		if (only == null && !asksOnlyForHeartbeats(messages)) {
+	Runnable bringAndAnswer(String log, List<Envelope> messages) {
+		if (!asksOnlyForHeartbeats(messages)) {
 			bring(log, messages);
 			return NOTHING;
 		}
 		bring(log, messages, Replica::put);
-		return (only != null) ? only::standIn : this.answering;
+		return this.answering;
 	}
 
 	/** A loop, because this runs for every message. */

@@ -467,7 +467,7 @@ public final class NodeRuntime implements TransportHandler {
 
 	@Override
 	public Runnable take(String log, List<Envelope> messages) {
-		return this.arrivals.bringAndWork(log, messages);
+		return this.arrivals.bringAndAnswer(log, messages);
 	}
 
 	@Override
