@@ -1,6 +1,5 @@
 package io.omnipaxos.work;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -8,10 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.objects.internal.shape.NotCompared;
+import io.omnipaxos.work.RowCounts.Fault;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,8 @@ import static io.omnipaxos.node.internal.release.Release.V0_1_0;
 
 /**
  * What a {@link WorkTable} stores about the works that have left the heap for a table of
- * the database. Its size does not depend on their number.
+ * the database. Its size does not depend on their number, apart from the ids that
+ * commands have missed.
  * <p>
  * Invariant: a work that is not in the heap is as its row says. No command reads a row,
  * so a caller brings it along. {@code docs/inside/resting-workflows.md} has the rules
@@ -29,9 +33,6 @@ final class Archive {
 
 	/** Most of these ids are taken by the next command. */
 	private static final int KEPT_FREE = 10_000;
-
-	/** The writer may have failed if it has not said more for this long. */
-	private static final long BEHIND_MILLIS = 10_000;
 
 	private static final int ID_BYTES = 150;
 
@@ -56,12 +57,16 @@ final class Archive {
 	/** The highest position in any backlog so far. Absent below level 8. */
 	private @Nullable Long lastPosition;
 
+	/** By the names of the methods. Absent below level 8. */
+	@NotCompared
+	private @Nullable Map<String, RowCounts> counts;
+
+	/** The works that commands have missed, the first one first. Absent below level 8. */
+	private @Nullable Map<String, Set<Comeback>> wanted;
+
 	private final EndCounts done = new EndCounts();
 
 	private final EndCounts cancelled = new EndCounts();
-
-	/** When the writer has said that it is behind, or zero. No command reads it. */
-	transient long behindAt;
 
 	/**
 	 * What the table took when the writer had last caught up. Only the brake reads it.
@@ -71,43 +76,67 @@ final class Archive {
 	/** Counts the evictions that the writer has asked for, also those of no work. */
 	transient long turnsOfWriter;
 
-	/** Returns whether a work may leave the heap, because nothing there refers to it. */
+	/**
+	 * Returns whether a work may leave the heap. A parent stays while any of its children
+	 * does, so commands always find the ancestors of a work. A new work only leaves from
+	 * a backlog, where none can overtake it.
+	 */
 	static boolean canEvict(WorkTable table, String id, Work work) {
-		if (work.state != State.WAITING) {
+		if (work.hasEnded()) {
 			return work.isFinished();
 		}
-		if (work.position != null && table.level() >= V0_1_0 && (work.hasBegun() || work.deadline != null)) {
-			// It was retried. The timers of a work in a backlog are not set when it
-			// returns.
-			return false;
-		}
-		return !work.cancelling && work.parent == null && work.children().isEmpty() && !table.isQueued(id, work)
-				&& !table.awaitingRoom.contains(id) && (work.position != null || (work.limitKey == null
-						&& work.waiting().findAny().isPresent() && !work.waitsAfterFailure()));
+		return (table.level() < V0_1_0) ? IdleEviction.allows(table, id, work) : work.worker == Work.NONE
+				&& !Children.hasAnyInHeap(table, work) && !Backlog.mayTakeBack(table, id, work);
 	}
 
 	long evictions() {
 		return this.evictions;
 	}
 
-	/** Returns whether works come faster than they leave. */
-	boolean isBehind(long now) {
-		return Math.abs(now - this.behindAt) < BEHIND_MILLIS;
+	long heapBytes() {
+		return (long) ID_BYTES * (this.evicted.size() + this.free.size() + wanted().size())
+				+ counts().values().stream().mapToLong(RowCounts::heapBytes).sum();
 	}
 
-	long heapBytes() {
-		return (long) ID_BYTES * (this.evicted.size() + this.free.size());
+	Map<String, RowCounts> counts() {
+		return (this.counts != null) ? this.counts : Map.of();
+	}
+
+	/** Returns the methods that have works in progress here. */
+	Set<String> methods() {
+		Set<String> methods = new TreeSet<>(this.resting.keySet());
+		this.backlogs.keySet().forEach((name) -> methods.add(Backlog.methodOf(name)));
+		return methods;
+	}
+
+	/** Returns how many works of a method have a row with a state that is not an end. */
+	int rows(String method, String state) {
+		RowCounts known = counts().getOrDefault(method, new RowCounts());
+		if (!state.equals(State.WAITING.name())) {
+			return known.of(state);
+		}
+		int others = known.of(StoredWork.QUEUED) + known.of(State.STUCK.name()) + known.of(State.FAILED.name());
+		return this.resting.getOrDefault(method, new Resting(0, 0)).works() - others
+				+ this.backlogs.entrySet()
+					.stream()
+					.filter((backlog) -> Backlog.methodOf(backlog.getKey()).equals(method))
+					.mapToInt((backlog) -> backlog.getValue().stored)
+					.sum();
+	}
+
+	/** Returns the ids that have to return before any others. */
+	Set<String> wanted() {
+		return (this.wanted != null) ? this.wanted.keySet() : Set.of();
+	}
+
+	void want(String id, Comeback effect) {
+		this.wanted = (this.wanted != null) ? this.wanted : new LinkedHashMap<>();
+		this.wanted.computeIfAbsent(id, (first) -> new TreeSet<>()).add(effect);
 	}
 
 	/** Returns whether an id that is not in the heap may have a work. */
 	boolean mayHave(String id) {
 		return this.evictions > 0 && !this.free.contains(id);
-	}
-
-	/** Returns how many of its works have not ended. */
-	int waiting() {
-		return this.resting.values().stream().mapToInt(Resting::works).sum()
-				+ this.backlogs.values().stream().mapToInt((backlog) -> backlog.stored).sum();
 	}
 
 	EndCounts ends(State state) {
@@ -189,7 +218,7 @@ final class Archive {
 	}
 
 	/** Evicts the works that still have the revisions of their rows. */
-	void evict(WorkTable table, Map<String, Long> revisions, Applied at) {
+	void evict(WorkTable table, Map<String, Long> revisions, Map<String, Fault> faults, Applied at) {
 		List<String> ids = new TreeMap<>(revisions).keySet().stream().filter((id) -> {
 			Work work = table.works().get(id);
 			return work != null && Long.valueOf(work.revision()).equals(revisions.get(id)) && canEvict(table, id, work);
@@ -207,8 +236,7 @@ final class Archive {
 				finished.add(id);
 			}
 			else {
-				evictWaiting(id, work, at);
-				table.drop(id);
+				evictOpen(table, id, work, faults.get(id), at);
 			}
 		}
 		table.finished.evict(finished);
@@ -226,17 +254,33 @@ final class Archive {
 		}
 	}
 
-	private void evictWaiting(String id, Work work, Applied at) {
+	private void evictOpen(WorkTable table, String id, Work work, @Nullable Fault fault, Applied at) {
+		table.dequeue(id, work);
+		table.failed().remove(id);
+		table.stuck().remove(id);
+		table.drop(id);
 		Backlog backlog = backlogOf(work);
 		if (backlog != null) {
 			backlog.present.remove(work.position);
 			backlog.stored++;
-			return;
 		}
-		this.resting.merge(work.method, new Resting(1, work.code), Resting::plus);
-		at.cancelLater(id);
-		if (work.deadline != null) {
+		else {
+			this.resting.merge(work.method, new Resting(1, work.code), Resting::plus);
+			count(table, id, work, fault, 1);
+		}
+		if (backlog == null || (table.level() >= V0_1_0 && work.next() != null)) {
+			at.cancelLater(id);
+		}
+		if (work.deadline != null && (backlog == null || table.level() >= V0_1_0)) {
 			at.cancelLater(Names.ofDeadline(work.key));
+		}
+	}
+
+	private void count(WorkTable table, String id, Work work, @Nullable Fault fault, int change) {
+		if (table.level() >= V0_1_0) {
+			this.counts = (this.counts != null) ? this.counts : new TreeMap<>();
+			this.counts.computeIfAbsent(work.method, (first) -> new RowCounts()).add(id, work, fault, change);
+			this.counts.keySet().retainAll(this.resting.keySet());
 		}
 	}
 
@@ -248,17 +292,18 @@ final class Archive {
 	 * Takes what a caller has found in the database, except for ids that are in the heap.
 	 * @param seen the count of evictions before the caller's query
 	 * @param absent ids without a row
-	 * @return whether none of it was out of date
+	 * @return whether none of it was out of date, and the parents of its works are known
 	 */
 	boolean load(WorkTable table, long seen, List<StoredWork> found, Collection<String> absent, Applied at) {
 		List<StoredWork> missing = found.stream().filter((row) -> !table.works().containsKey(row.id)).toList();
 		List<String> unused = absent.stream().filter((id) -> !table.works().containsKey(id)).toList();
-		if (missing.stream().anyMatch((row) -> isEvictedAfter(row.id, seen))
+		if (missing.stream().anyMatch((row) -> isEvictedAfter(row.id, seen) || lacksParent(table, row.work, seen))
 				|| unused.stream().anyMatch((id) -> isEvictedAfter(id, seen))) {
 			return false;
 		}
 		found.forEach((row) -> table.finished.fill(row.id, row.work));
-		missing.forEach((row) -> restore(table, row.id, row.work, at));
+		missing.forEach((row) -> restore(table, row, at));
+		unused.forEach((id) -> Optional.ofNullable(this.wanted).ifPresent((all) -> all.remove(id)));
 		this.free.addAll(unused);
 		while (this.free.size() > KEPT_FREE) {
 			this.free.remove(this.free.iterator().next());
@@ -270,15 +315,26 @@ final class Archive {
 		return seen < this.horizon || seen < this.evicted.getOrDefault(id, 0L);
 	}
 
-	private void restore(WorkTable table, String id, Work work, Applied at) {
+	/** The storage tool brings all rows, in any order. */
+	private static boolean lacksParent(WorkTable table, Work work, long seen) {
+		return !work.hasEnded() && work.parent != null && table.isInDatabase(work.parent.id())
+				&& seen != Long.MAX_VALUE;
+	}
+
+	private void restore(WorkTable table, StoredWork row, Applied at) {
+		String id = row.id;
+		Work work = row.work;
 		this.free.remove(id);
 		table.restore(id, work);
-		Backlog backlog = backlogOf(work);
+		Set<Comeback> missed = (this.wanted != null) ? this.wanted.remove(id) : null;
 		if (work.hasEnded()) {
 			ends(work.state).add(work.since, -1);
 			table.finished.restore(id);
+			return;
 		}
-		else if (backlog != null) {
+		row.addIncidentsTo(table);
+		Backlog backlog = backlogOf(work);
+		if (backlog != null) {
 			backlog.present.put(work.position, id);
 			backlog.stored = Math.max(0, backlog.stored - 1);
 		}
@@ -289,21 +345,18 @@ final class Archive {
 		}
 		else {
 			this.resting.computeIfPresent(work.method, (method, before) -> before.minusOne());
-			setTimers(table, id, work, at);
+			count(table, id, work, row.fault, -1);
+			if (table.level() < V0_1_0) {
+				IdleEviction.setTimers(table, id, work, at);
+			}
 		}
-	}
-
-	private static void setTimers(WorkTable table, String id, Work work, Applied at) {
-		table.schedule(id, work, at);
-		if (work.deadline != null) {
-			table.history().activity.hasDeadlines = true;
-			at.later(Names.ofDeadline(work.key), Duration.ofMillis(work.deadline - at.time().toEpochMilli()),
-					new TimerCommand.TimeOut(id, work.lengthOfDeadline()));
+		if (table.level() >= V0_1_0) {
+			Comeback.complete(table, id, work, (missed != null) ? missed : Set.of(), at);
 		}
 	}
 
 	/**
-	 * The works of a method that wait in the database for a time or a value.
+	 * The works of a method that are in the database, and in no backlog.
 	 *
 	 * @param code checksum of a class that would wait where each of them does, or zero
 	 */

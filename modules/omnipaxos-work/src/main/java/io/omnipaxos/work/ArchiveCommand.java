@@ -1,11 +1,15 @@
 package io.omnipaxos.work;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.Archive.Resting;
 import org.jspecify.annotations.Nullable;
+
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
 
 /**
  * What moves works between the heap and the database. The storage tool writes
@@ -41,11 +45,24 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			return new EvictFailing(this, Map.of()).applyTo(table, at);
+		}
+
+	}
+
+	/**
+	 * The same for works of which some fail. Needs format level 8.
+	 *
+	 * @param faults those in their rows, by id
+	 */
+	record EvictFailing(Evict works, Map<String, RowCounts.Fault> faults) implements ArchiveCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			if (table.archive != null) {
-				table.archive.evict(table, this.revisions, at);
-				table.archive.behindAt = this.behind ? at.time().toEpochMilli() : 0;
+				table.archive.evict(table, this.works.revisions(), this.faults, at);
 				table.archive.turnsOfWriter++;
-				table.archive.bytesLeft = this.behind ? table.archive.bytesLeft : table.heapBytes();
+				table.archive.bytesLeft = this.works.behind() ? table.archive.bytesLeft : table.heapBytes();
 			}
 			return null;
 		}
@@ -82,6 +99,35 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 	}
 
 	/**
+	 * Takes the new works at the end of a method's queue back into its backlog, from
+	 * which they can leave the heap without being overtaken. Needs format level 8.
+	 *
+	 * @param place the first {@linkplain Work#place place} that is taken back
+	 */
+	record TakeBack(String method, long place) implements ArchiveCommand<@Nullable Void> {
+
+		@Override
+		public @Nullable Void applyTo(WorkTable table, Applied at) {
+			List<String> ids = table.queues(this.method::equals)
+				.flatMap(MethodQueue::ids)
+				.filter((id) -> Backlog.mayTakeBack(table, id, table.work(id)) && placeOf(table, id) >= this.place)
+				.sorted(Comparator.comparingLong((id) -> -placeOf(table, id)))
+				.toList();
+			if (table.archive != null && !ids.isEmpty()) {
+				Backlog backlog = table.archive.backlogs.computeIfAbsent(this.method,
+						(first) -> Backlog.after(at.index()));
+				ids.forEach((id) -> backlog.takeBack(table, id, at));
+			}
+			return null;
+		}
+
+		private static long placeOf(WorkTable table, String id) {
+			return Objects.requireNonNull(table.work(id).place);
+		}
+
+	}
+
+	/**
 	 * Runs the first works of a backlog, and closes one that is empty. It does nothing
 	 * after an eviction that the sender has not seen, because it could skip a work then.
 	 * Answers how many works have turned out to have no row.
@@ -103,7 +149,9 @@ sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkCommand<
 			}
 			backlog.take(table, this.until, this.most).forEach((position, id) -> {
 				if (Backlog.keyOf(this.method) == null) {
-					archive.queueBehindKey(table, id, position);
+					// Works that were taken back have lower positions than earlier ones.
+					archive.queueBehindKey(table, id,
+							(table.level() >= V0_1_0) ? archive.nextPosition(table, at) : position);
 				}
 				table.run(id, table.work(id), at);
 			});

@@ -91,8 +91,8 @@ final class Archiver {
 		this.lookups = setup.lookups();
 		this.worker = worker;
 		this.writer = new RowWriter(table, setup);
-		this.evictor = new Evictor(table, setup);
 		this.refiller = new Refiller(table, setup);
+		this.evictor = new Evictor(table, setup, this.refiller);
 	}
 
 	/** Starts one if the logs are in a database, and returns what stops it. */
@@ -236,7 +236,7 @@ final class Archiver {
 			logger.info("From now on, workflows that have ended or wait for long leave the heap for the table {}",
 					WorkflowTable.NAME);
 			// Other nodes notice it meanwhile, and so keep their starts in order.
-			this.evictAt = System.nanoTime() + this.setup.shares().settling().toNanos() / 2;
+			this.evictAt = System.nanoTime() + this.setup.shares().lookahead().toNanos() / 20;
 			return true;
 		}
 		if (view.archived()) {

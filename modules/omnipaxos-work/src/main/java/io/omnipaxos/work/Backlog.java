@@ -5,6 +5,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import io.omnipaxos.node.state.Applied;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,25 @@ final class Backlog {
 		}
 		work.position = position;
 		this.present.put(position, id);
+	}
+
+	/**
+	 * Returns whether a work is queued, and as it would come from its method's backlog.
+	 */
+	static boolean mayTakeBack(WorkTable table, String id, Work work) {
+		return work.place != null && work.parent == null && !work.cancelling && !work.hasBegun()
+				&& !table.keyLimits.hasLimit(work.method) && table.isQueued(id, work);
+	}
+
+	/** Puts a work before all others. */
+	void takeBack(WorkTable table, String id, Applied at) {
+		Work work = table.work(id);
+		table.dequeue(id, work);
+		table.touch(work, at);
+		work.place = null;
+		work.position = this.passed--;
+		this.since = work.queuedSince;
+		this.present.put(work.position, id);
 	}
 
 	/**

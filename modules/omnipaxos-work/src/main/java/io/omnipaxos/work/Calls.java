@@ -88,8 +88,10 @@ final class Calls {
 	private <R extends @Nullable Object> Supplier<CompletableFuture<R>> answer(Reports reports, String id,
 			Function<Reports, R> query) {
 		if (reports.needsRow(id)) {
-			RowReports rows = RowReports.of(reports);
-			return () -> this.setup.lookups().row(id).thenApply((row) -> query.apply(rows.on(row.orElse(null))));
+			return () -> this.setup.lookups()
+				.row(id)
+				.thenApply((row) -> row.map(StoredWork::read))
+				.thenCompose((row) -> readLocal((real) -> query.apply(RowReports.on(real, row.orElse(null)))));
 		}
 		R result = query.apply(reports);
 		return () -> CompletableFuture.completedFuture(result);

@@ -30,6 +30,10 @@ final class Children {
 		return (link != null && parent != null && parent.key.equals(link.key())) ? parent : null;
 	}
 
+	static boolean hasAnyInHeap(WorkTable table, Work parent) {
+		return parent.children != null && parent.children.stream().anyMatch(table.works()::containsKey);
+	}
+
 	/** Returns whether a work has an ancestor of its own method. */
 	static boolean isRecursive(WorkTable table, Work child) {
 		return Stream.iterate(parent(table, child), Objects::nonNull, (above) -> parent(table, above))
@@ -44,7 +48,10 @@ final class Children {
 		Queue<String> ids = new ArrayDeque<>(List.of(first));
 		while (!ids.isEmpty()) {
 			String id = ids.remove();
-			Work work = table.work(id);
+			Work work = table.find(id, Comeback.CANCEL);
+			if (work == null) {
+				continue;
+			}
 			if (!work.cancelling || work.state == State.FAILED) {
 				work.cancelling = true;
 				work.failedSteps.clear();

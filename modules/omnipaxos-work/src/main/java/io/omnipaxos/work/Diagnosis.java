@@ -3,6 +3,9 @@ package io.omnipaxos.work;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -10,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.omnipaxos.work.RowCounts.Fault;
 import io.omnipaxos.work.Step.Phase;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.WorkRow;
@@ -68,6 +72,49 @@ record Diagnosis(Reports reports) {
 		String reason = String.valueOf(status.reason());
 		String key = Texts.digest(status.method() + VARIABLE.matcher(reason).replaceAll(""));
 		return Optional.of(new Trouble(status, key, reason, null, status.since()));
+	}
+
+	/**
+	 * Returns why a work that leaves the heap fails, as a query on its row will find it.
+	 * The lack of a worker is left out, because that may end without a change of the row.
+	 */
+	static @Nullable Fault faultOf(Reports reports, StoredWork row) {
+		if (row.work.position != null || (row.incidents == null && row.work.state == State.WAITING)) {
+			return null;
+		}
+		Reports own = RowReports.on(reports, row);
+		own.table().dequeue(row.id, row.work);
+		return new Diagnosis(own).trouble(own.status(row.id))
+			.map((one) -> new Fault(one.cause(), one.reason(), one.line(), one.since().toEpochMilli()))
+			.orElse(null);
+	}
+
+	/** Returns whether a work fails for a cause. All match if that is {@code null}. */
+	boolean hasCause(String id, @Nullable String cause) {
+		return cause == null || trouble(this.reports.status(id)).filter((one) -> one.cause().equals(cause)).isPresent();
+	}
+
+	/** Returns the troubles of the works that have left the heap. */
+	List<Group> stored() {
+		List<Group> groups = new ArrayList<>();
+		Archive archive = table().archive;
+		((archive != null) ? archive.counts() : Map.<String, RowCounts>of()).forEach((method, counts) -> {
+			boolean unserved = this.reports.stateOfQueued(method) == State.STUCK;
+			counts.causes.values().forEach((cause) -> cause.states.forEach((state, works) -> {
+				if (!unserved || !state.equals(StoredWork.QUEUED)) {
+					groups.add(new Group(cause.fault, cause.example, method,
+							state.equals(StoredWork.QUEUED) ? State.WAITING : State.valueOf(state), state, works));
+				}
+			}));
+			if (unserved && counts.of(StoredWork.QUEUED) > 0) {
+				table().queues(method::equals)
+					.flatMap(MethodQueue::ids)
+					.findFirst()
+					.flatMap((id) -> trouble(this.reports.status(id)))
+					.ifPresent((first) -> groups.add(first.group(StoredWork.QUEUED, counts.of(StoredWork.QUEUED))));
+			}
+		});
+		return groups;
 	}
 
 	/** Returns the exception behind a status, through failed steps and children. */
@@ -131,7 +178,10 @@ record Diagnosis(Reports reports) {
 		ids.addAll(holders);
 		for (int seen = 0; seen < MAX_RELATIVES && !ids.isEmpty(); seen++) {
 			String id = ids.remove();
-			Work child = table().work(id);
+			Work child = table().works().get(id);
+			if (child == null) {
+				continue;
+			}
 			if (this.reports.state(id, child) == State.STUCK
 					|| (child.stuckSince != null && Stuck.isDue(child, this.reports.now())
 							&& child.steps.values().stream().anyMatch((step) -> step.hasFailedOften() && !step.polls()))
@@ -155,6 +205,21 @@ record Diagnosis(Reports reports) {
 	 * @param cause is the same for works that fail in the same way
 	 */
 	record Trouble(WorkStatus status, String cause, String reason, @Nullable String line, Instant since) {
+
+		Group group(String rows, int works) {
+			return new Group(new Fault(this.cause, this.reason, this.line, this.since.toEpochMilli()), this.status.id(),
+					this.status.method(), this.status.state(), rows, works);
+		}
+
+	}
+
+	/**
+	 * Works of a method that have the same state and cause.
+	 *
+	 * @param example id of the one with this fault
+	 * @param rows the {@linkplain StoredWork#stateOf state of their rows}
+	 */
+	record Group(Fault fault, String example, String method, State state, String rows, int works) {
 	}
 
 }

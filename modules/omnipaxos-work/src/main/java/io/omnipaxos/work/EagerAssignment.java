@@ -54,6 +54,7 @@ final class EagerAssignment {
 	 * their surplus to the front of the queues.
 	 */
 	static void end(WorkTable table, Applied at) {
+		agreeOnWaits(table);
 		List<String> ready = Stream
 			.concat(table.unassigned().stream(), table.gates().values().stream().flatMap((gate) -> gate.queue.stream()))
 			.toList();
@@ -76,6 +77,18 @@ final class EagerAssignment {
 		if (gate.perSecond > 0 && works > 0) {
 			gate.count(method, gate.perSecond, Duration.ofSeconds(works / gate.perSecond + 2L), at);
 		}
+	}
+
+	/**
+	 * From now on, {@link Deadlines} make commands depend on since when a work is queued.
+	 * Nodes may differ in that, if some have applied the log with 0.0.6.
+	 */
+	private static void agreeOnWaits(WorkTable table) {
+		table.works().forEach((id, work) -> {
+			boolean waits = (work.worker != Work.NONE) ? work.steps.values().stream().noneMatch(Step::isRunning)
+					: work.position != null || table.isQueued(id, work) || !table.keyLimits.holders(id, work).isEmpty();
+			work.queuedSince = waits ? work.since : 0;
+		});
 	}
 
 }

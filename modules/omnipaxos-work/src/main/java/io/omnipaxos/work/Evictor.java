@@ -2,20 +2,28 @@ package io.omnipaxos.work;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Evict;
+import io.omnipaxos.work.ArchiveCommand.EvictFailing;
+import io.omnipaxos.work.ArchiveCommand.TakeBack;
 import io.omnipaxos.work.ArchiveCommand.UseTable;
 import io.omnipaxos.work.Footprint.Stage;
+import io.omnipaxos.work.Lines.Member;
+import io.omnipaxos.work.RowCounts.Fault;
+import org.jspecify.annotations.Nullable;
+
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
 
 /**
  * Moves works from the heap to the database. Its methods block, and are for one thread.
@@ -33,15 +41,18 @@ final class Evictor {
 
 	private final RowWriter writer;
 
+	private final Refiller refiller;
+
 	/** The revisions of works that have got no row, as they are too large, by id. */
 	private final Map<String, Long> unwritable = new HashMap<>();
 
 	private boolean behind;
 
-	Evictor(Replicated<WorkTable> table, Setup setup) {
+	Evictor(Replicated<WorkTable> table, Setup setup, Refiller refiller) {
 		this.table = table;
 		this.setup = setup;
 		this.writer = new RowWriter(table, setup);
+		this.refiller = refiller;
 	}
 
 	/** Evicts some of the works that exceed their share, and returns whether any did. */
@@ -49,25 +60,21 @@ final class Evictor {
 		long now = this.setup.clock.millis();
 		this.behind = false;
 		Plan plan = this.table.readLocal((works) -> plan(works, shares, now)).join();
-		if (plan.finished().isEmpty() && plan.waiting().isEmpty()) {
-			// Callers at the brake learn that what has come can stay.
-			if (this.table
-				.readLocal((works) -> works.archive != null
-						&& Math.abs(works.heapBytes() - works.archive.bytesLeft) > shares.bytes() / 2)
-				.join()) {
+		plan.takenBack().forEach((method, place) -> this.table.submit(new TakeBack(method, place)).join());
+		if (plan.finished().isEmpty() && plan.open().isEmpty()) {
+			if (plan.changed()) {
+				// Callers at the brake learn that what has come can stay.
 				this.table.submit(new Evict(Map.of(), false)).join();
 			}
 			return false;
 		}
-		Map<String, Long> revisions = writeWaiting(plan.waiting(), now + plan.retention().toMillis() / 2);
+		Map<String, Written> rows = writeOpen(plan.open(), now + plan.retention().toMillis() / 2);
 		this.writer.complete(List.copyOf(plan.finished().keySet()));
-		revisions.putAll(plan.finished());
+		plan.finished().forEach((id, revision) -> rows.put(id, new Written(id, revision, null, 0, null)));
 		// Rows that are still there after this entry are as durable as the entry.
 		this.table.submit(new UseTable()).join();
-		for (List<String> ids : Portions.of(List.copyOf(revisions.keySet()), Portions::bytesOf,
-				this.setup.roomOfEntry())) {
-			evict(ids, revisions, plan);
-		}
+		Portions.of(List.copyOf(rows.values()), Written::bytes, this.setup.roomOfEntry())
+			.forEach((part) -> evict(part, plan));
 		this.behind = plan.behind();
 		return true;
 	}
@@ -81,12 +88,26 @@ final class Evictor {
 		this.unwritable.entrySet()
 			.removeIf((one) -> !works.works().containsKey(one.getKey()) || !isUnwritable(works, one.getKey()));
 		Batch ended = finished(works, shares, now);
-		Batch waiting = waiting(works, shares, now);
+		Batch open = new Batch();
+		Map<String, Long> takenBack = new TreeMap<>();
+		for (Member member : (works.footprint.ofOpen() > shares.budget()) ? new Lines(works, shares, now, 0).surplus()
+				: List.<Member>of()) {
+			String id = member.id();
+			if (member.stage() == Lines.Stage.QUEUE) {
+				takenBack.merge(member.method(), member.place(), Math::min);
+			}
+			boolean leaves = member.stage() == Lines.Stage.QUEUE || Archive.canEvict(works, id, works.work(id));
+			if (leaves && !open.isFull() && !isUnwritable(works, id)) {
+				open.add(id, works.work(id));
+			}
+		}
 		Map<String, Long> finished = ended.ids.stream()
 			.collect(Collectors.toMap((id) -> id, (id) -> works.work(id).revision()));
 		return new Plan(finished,
-				finished.keySet().stream().filter((id) -> works.work(id).stub).collect(Collectors.toSet()), waiting.ids,
-				ended.isFull() || waiting.isFull(), works.finished.time());
+				finished.keySet().stream().filter((id) -> works.work(id).stub).collect(Collectors.toSet()), open.ids,
+				takenBack, ended.isFull() || open.isFull(),
+				works.archive != null && Math.abs(works.heapBytes() - works.archive.bytesLeft) > shares.bytes() / 2,
+				works.finished.time());
 	}
 
 	private boolean isUnwritable(WorkTable works, String id) {
@@ -118,67 +139,49 @@ final class Evictor {
 		return batch;
 	}
 
-	/** The ends of backlogs go first, because they will be needed last. */
-	private Batch waiting(WorkTable works, Shares shares, long now) {
-		Batch batch = new Batch();
-		if (works.archive == null || works.footprint.ofOpen() <= shares.bytes()) {
-			return batch;
-		}
-		for (Backlog backlog : works.archive.backlogs.values()) {
-			take(works, backlog.present.descendingMap().values(), (work) -> true, batch);
-		}
-		take(works, works.works().keySet(), (work) -> rests(work, shares, now), batch);
-		return batch;
-	}
-
-	private void take(WorkTable works, Collection<String> ids, Predicate<Work> wanted, Batch batch) {
-		for (Iterator<String> all = ids.iterator(); all.hasNext() && !batch.isFull();) {
-			String id = all.next();
-			Work work = works.work(id);
-			if (wanted.test(work) && Archive.canEvict(works, id, work) && !isUnwritable(works, id)) {
-				batch.add(id, work);
-			}
-		}
-	}
-
-	/** Callers may also start works faster than these settle. */
-	private boolean rests(Work work, Shares shares, long now) {
-		return work.state == WorkStatus.State.WAITING && work.position == null && !work.steps.isEmpty()
-				&& (now - work.since >= shares.settling().toMillis()
-						|| !this.setup.room().admission().isBelow(Levels.HALF))
-				&& work.due() - now > 4 * shares.lookahead().toMillis();
-	}
-
 	/**
 	 * The copies come from the latest state, so no work that they show as waiting had
 	 * ended when the time for the deadline was taken.
 	 */
-	private Map<String, Long> writeWaiting(List<String> ids, long deadline) {
-		Map<String, Long> revisions = new HashMap<>();
+	private Map<String, Written> writeOpen(List<String> ids, long deadline) {
+		Map<String, Written> rows = new HashMap<>();
 		Iterator<String> rest = ids.iterator();
 		while (rest.hasNext()) {
-			List<StoredWork> copies = this.table
-				.read((works) -> RowWriter.copies(works, rest,
-						(id) -> !works.work(id).hasEnded() && Archive.canEvict(works, id, works.work(id))))
-				.join();
+			List<StoredWork> copies = this.table.read((works) -> copies(works, rest, this.setup.clock.millis())).join();
 			this.writer.write(copies, deadline);
-			copies.forEach((copy) -> revisions.put(copy.id, copy.work.revision()));
+			copies.forEach((copy) -> rows.put(copy.id,
+					new Written(copy.id, copy.work.revision(), copy.line, copy.place, copy.fault)));
 		}
-		return revisions;
+		return rows;
+	}
+
+	/** Copies the next works in progress that may leave. For the thread of a query. */
+	static List<StoredWork> copies(WorkTable works, Iterator<String> ids, long now) {
+		List<StoredWork> copies = RowWriter.copies(works, ids,
+				(id) -> !works.work(id).hasEnded() && Archive.canEvict(works, id, works.work(id)));
+		if (works.level() >= V0_1_0) {
+			copies.forEach((copy) -> copy.fault = Diagnosis.faultOf(new Reports(works, now), copy));
+		}
+		return copies;
 	}
 
 	/** A stub has come from its row, which may have expired since. */
-	private void evict(List<String> ids, Map<String, Long> revisions, Plan plan) {
-		Map<String, Long> written = this.writer.revisions(ids);
+	private void evict(List<Written> rows, Plan plan) {
+		Map<String, Long> found = this.writer.revisions(rows.stream().map(Written::id).toList());
 		Map<String, Long> safe = new HashMap<>();
-		for (String id : ids) {
-			long revision = revisions.getOrDefault(id, 0L);
-			boolean hasRow = plan.stubs().contains(id) || written.getOrDefault(id, Long.MIN_VALUE) == revision;
-			(hasRow ? safe : this.unwritable).put(id, revision);
+		Map<String, Fault> faults = new HashMap<>();
+		for (Written row : rows) {
+			boolean hasRow = plan.stubs().contains(row.id())
+					|| found.getOrDefault(row.id(), Long.MIN_VALUE) == row.revision();
+			(hasRow ? safe : this.unwritable).put(row.id(), row.revision());
+			faults.computeIfAbsent(row.id(), (id) -> row.fault());
 		}
 		if (!safe.isEmpty()) {
-			this.table.submit(new Evict(safe, plan.behind())).join();
+			Evict command = new Evict(safe, plan.behind());
+			this.table.submit(faults.isEmpty() ? command : new EvictFailing(command, faults)).join();
 		}
+		rows.forEach(
+				(row) -> Optional.ofNullable(row.line()).ifPresent((line) -> this.refiller.evicted(line, row.place())));
 	}
 
 	/** Gives the works another chance whose rows a fail-over may have lost. */
@@ -191,9 +194,21 @@ final class Evictor {
 	 *
 	 * @param finished revisions by id
 	 * @param stubs those of these ids whose values are only in their rows
+	 * @param takenBack by method, the place from which its queue goes back into its
+	 * backlog
+	 * @param changed whether the table has grown or shrunk much since the last eviction
 	 */
-	private record Plan(Map<String, Long> finished, Set<String> stubs, List<String> waiting, boolean behind,
-			Duration retention) {
+	private record Plan(Map<String, Long> finished, Set<String> stubs, List<String> open, Map<String, Long> takenBack,
+			boolean behind, boolean changed, Duration retention) {
+	}
+
+	/** What an eviction needs of a row. A finished work has no line. */
+	private record Written(String id, long revision, @Nullable Line line, long place, @Nullable Fault fault) {
+
+		long bytes() {
+			return Portions.bytesOf(this.id) + ((this.fault != null) ? Portions.bytesOf(this.id + this.fault) : 0);
+		}
+
 	}
 
 	/** As many works as one run takes. */

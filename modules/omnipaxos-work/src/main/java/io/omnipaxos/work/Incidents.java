@@ -49,14 +49,19 @@ final class Incidents {
 	 * @param stack its stack, or {@code null} if the sender has found that here
 	 */
 	void add(String id, long turn, Incident incident, @Nullable StackTrace stack, long now) {
-		List<Dated> own = this.works.computeIfAbsent(id, (first) -> new ArrayList<>());
-		if (own.stream().anyMatch((one) -> one.turn() == turn && one.incident().equals(incident))) {
+		if (of(id).stream().anyMatch((one) -> one.turn() == turn && one.incident().equals(incident))) {
 			return;
 		}
 		long since = latest(id, (one) -> one.step().equals(incident.step()) && one.attempt() < incident.attempt())
 			.map(Dated::since)
 			.orElse(now - incident.millis());
-		own.add(new Dated(incident, turn, now, since));
+		add(id, new Dated(incident, turn, now, since), stack);
+	}
+
+	private void add(String id, Dated dated, @Nullable StackTrace stack) {
+		Incident incident = dated.incident();
+		List<Dated> own = this.works.computeIfAbsent(id, (first) -> new ArrayList<>());
+		own.add(dated);
 		this.length += id.length() + incident.length();
 		this.uses.merge(incident.stack(), 1, Integer::sum);
 		if (stack != null && this.stacks.putIfAbsent(incident.stack(), stack) == null) {
@@ -75,6 +80,12 @@ final class Incidents {
 		while (this.length > MAX_LENGTH) {
 			forget(this.works.keySet().iterator().next());
 		}
+	}
+
+	/** Adds those of a work that was in the database. */
+	void restore(String id, List<Dated> incidents, Map<String, StackTrace> traces) {
+		forget(id);
+		incidents.forEach((one) -> add(id, one, traces.get(one.incident().stack())));
 	}
 
 	/** A step that keeps failing must not displace the only exception of another one. */

@@ -1,7 +1,6 @@
 package io.omnipaxos.work;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,14 +13,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-import io.omnipaxos.work.Diagnosis.Trouble;
+import io.omnipaxos.work.Diagnosis.Group;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
@@ -44,41 +42,43 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 
 	private static final int IN_ONE_QUERY = 500;
 
-	private static final int CHANGES_AT_ONCE = 100;
-
-	private static final long PAUSE_MILLIS = 100;
-
 	private static final int MINUTES = 60;
 
 	@Override
 	public CompletableFuture<List<Cause>> causes(int most) {
 		return this.calls.readLocal((reports) -> new Diagnosis(reports).suspects().toList())
-			.thenCompose((ids) -> readEach(ids, (reports, id) -> new Diagnosis(reports).trouble(reports.status(id))))
-			.thenApply((troubles) -> troubles.stream()
-				.collect(Collectors.groupingBy(Trouble::cause, TreeMap::new, Collectors.toList()))
-				.values()
-				.stream()
-				.sorted(Comparator.comparing(Inspector::isOver).thenComparingInt((group) -> -group.size()))
-				.limit(most)
-				.map(Inspector::cause)
-				.toList());
+			.thenCompose((ids) -> readEach(ids,
+					(reports, id) -> new Diagnosis(reports).trouble(reports.status(id)).map((one) -> one.group("", 1))))
+			.thenCombine(this.calls.readLocal((reports) -> new Diagnosis(reports).stored()),
+					(inHeap, stored) -> Stream.concat(inHeap.stream(), stored.stream())
+						.collect(Collectors.groupingBy((one) -> one.fault().cause(), TreeMap::new, Collectors.toList()))
+						.values()
+						.stream()
+						.sorted(Comparator.comparing(Inspector::isOver).thenComparingInt((all) -> -count(all, null)))
+						.limit(most)
+						.map(Inspector::cause)
+						.toList());
 	}
 
 	/** Sagas that were undone must not hide works that still need an operator. */
-	private static boolean isOver(List<Trouble> group) {
-		return group.stream().allMatch((one) -> one.status().state() == State.CANCELLED);
+	private static boolean isOver(List<Group> groups) {
+		return groups.stream().allMatch((one) -> one.state() == State.CANCELLED);
 	}
 
-	private static Cause cause(List<Trouble> group) {
-		Trouble first = Collections.min(group,
-				Comparator.comparing(Trouble::since).thenComparing((one) -> one.status().id()));
-		List<State> states = group.stream().map((one) -> one.status().state()).toList();
-		int failed = Collections.frequency(states, State.FAILED);
-		int stuck = Collections.frequency(states, State.STUCK);
-		int undone = Collections.frequency(states, State.CANCELLED);
-		return new Cause(first.cause(), first.reason(), first.line(),
-				group.stream().map((one) -> one.status().method()).distinct().sorted().toList(), failed, stuck,
-				group.size() - failed - stuck - undone, undone, first.since(), first.status().id());
+	private static int count(List<Group> groups, @Nullable State state) {
+		return groups.stream().filter((one) -> state == null || one.state() == state).mapToInt(Group::works).sum();
+	}
+
+	private static Cause cause(List<Group> groups) {
+		Group first = Collections.min(groups,
+				Comparator.<Group>comparingLong((one) -> one.fault().since()).thenComparing(Group::example));
+		int failed = count(groups, State.FAILED);
+		int stuck = count(groups, State.STUCK);
+		int undone = count(groups, State.CANCELLED);
+		return new Cause(first.fault().cause(), first.fault().reason(), first.fault().line(),
+				groups.stream().map(Group::method).distinct().sorted().toList(), failed, stuck,
+				count(groups, null) - failed - stuck - undone, undone, Instant.ofEpochMilli(first.fault().since()),
+				first.example());
 	}
 
 	@Override
@@ -108,7 +108,7 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 		return this.calls.readLocal((reports) -> candidates(reports, filter, cause).toList())
 			.thenCompose((ids) -> readEach(ids,
 					(reports, id) -> Optional.of(reports.table().work(id))
-						.filter((one) -> hasCause(reports, id, cause))
+						.filter((one) -> new Diagnosis(reports).hasCause(id, cause))
 						.map((one) -> Map.entry(id, Objects.requireNonNullElse(one.started, one.since)))))
 			.thenCompose((found) -> withStored(found, filter, cause, skipped + most))
 			.thenCompose((starts) -> rows(page(starts.latest(), skipped, most))
@@ -118,17 +118,13 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 	private CompletableFuture<Started> withStored(List<Map.Entry<String, Long>> inHeap, WorkFilter filter,
 			@Nullable String cause, int most) {
 		Map<String, Long> times = inHeap.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-		return mayBeStored(filter, cause)
-			.thenCompose((stored) -> !stored ? CompletableFuture.completedFuture(new Started(times, times.size()))
-					: listings().latest(filter, most).thenCombine(listings().countStored(filter), (heads, count) -> {
-						heads.forEach((head) -> times.putIfAbsent(head.id(), head.started()));
-						return new Started(times, Math.max(times.size(), inHeap.size() + count));
-					}));
-	}
-
-	/** No work with a cause leaves the heap. */
-	private CompletableFuture<Boolean> mayBeStored(WorkFilter filter, @Nullable String cause) {
-		return this.calls.readLocal((reports) -> cause == null && Listings.mayBeStored(reports, filter));
+		return this.calls.readLocal((reports) -> Listings.selections(reports, filter, cause))
+			.thenCompose((rows) -> rows.isEmpty() ? CompletableFuture.completedFuture(new Started(times, times.size()))
+					: listings().latest(rows, filter, cause, most)
+						.thenCombine(listings().countStored(rows, filter, cause), (heads, count) -> {
+							heads.forEach((head) -> times.putIfAbsent(head.id(), head.started()));
+							return new Started(times, Math.max(times.size(), inHeap.size() + count));
+						}));
 	}
 
 	private Listings listings() {
@@ -163,12 +159,6 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 	private static Stream<String> candidates(Reports reports, WorkFilter filter, @Nullable String cause) {
 		return (cause == null) ? reports.ids(filter)
 				: reports.ids(filter).filter(new Diagnosis(reports).suspects().collect(Collectors.toSet())::contains);
-	}
-
-	private static boolean hasCause(Reports reports, String id, @Nullable String cause) {
-		return cause == null || new Diagnosis(reports).trouble(reports.status(id))
-			.filter((one) -> one.cause().equals(cause))
-			.isPresent();
 	}
 
 	@Override
@@ -245,8 +235,11 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 			throw new IllegalArgumentException(
 					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
 		}
-		return changeAll(filter, (reports, id) -> !reports.isGivenUp(id), cause,
-				(id) -> this.work.retry(id).thenApply((done) -> true));
+		return changeAll(filter, cause,
+				(id) -> this.setup.lookups()
+					.whileLoaded(id, () -> this.calls.readLocal((reports) -> reports.isGivenUp(id)))
+					.thenCompose((givenUp) -> givenUp ? CompletableFuture.completedFuture(false)
+							: this.work.retry(id).thenApply((done) -> true)));
 	}
 
 	@Override
@@ -258,64 +251,22 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 		if (filter.state() == State.DONE || filter.state() == State.CANCELLED) {
 			throw new IllegalArgumentException("Workflows that have ended can't be cancelled: " + filter);
 		}
-		return changeAll(filter, (reports, id) -> true, cause, (id) -> this.calls
-			.unlessRefused(this.work.cancel(id).thenApply((done) -> true), id, Work::hasEnded, false));
+		return changeAll(filter, cause, (id) -> this.calls.unlessRefused(this.work.cancel(id).thenApply((done) -> true),
+				id, Work::hasEnded, false));
 	}
 
 	/**
 	 * Without a state or a cause, only works that have failed or are stuck are changed.
 	 */
-	private CompletableFuture<Integer> changeAll(WorkFilter filter, BiPredicate<Reports, String> applies,
-			@Nullable String cause, Function<String, CompletableFuture<Boolean>> change) {
+	private CompletableFuture<Integer> changeAll(WorkFilter filter, @Nullable String cause,
+			Function<String, CompletableFuture<Boolean>> change) {
 		List<WorkFilter> filters = (filter.state() != null || cause != null) ? List.of(filter)
 				: List.of(filter.inState(State.FAILED), filter.inState(State.STUCK));
 		return this.calls.forCaller(this.calls
 			.read((reports) -> filters.stream().flatMap((one) -> candidates(reports, one, cause)).toList())
-			.thenCompose((ids) -> readEach(ids,
-					(reports, id) -> Optional.of(id)
-						.filter((same) -> !reports.table().work(id).hasEnded() && applies.test(reports, id)
-								&& hasCause(reports, id, cause))))
-			.thenCompose((ids) -> changeEach(ids, change).thenCompose((changed) -> mayBeStored(filter, cause)
-				.thenCompose((stored) -> (stored && filter.state() == State.WAITING)
-						? changeStored(filter, "", Set.copyOf(ids), change, changed)
-						: CompletableFuture.completedFuture(changed)))));
-	}
-
-	/** Continues with the works in the database, except for those that were changed. */
-	private CompletableFuture<Integer> changeStored(WorkFilter filter, String after, Set<String> done,
-			Function<String, CompletableFuture<Boolean>> change, int changed) {
-		return room().thenCompose((free) -> listings().storedIds(filter, after, CHANGES_AT_ONCE, new ArrayList<>()))
-			.thenCompose((ids) -> ids.isEmpty() ? CompletableFuture.completedFuture(changed)
-					: changeEach(ids.stream().filter((id) -> !done.contains(id)).toList(), change).thenCompose(
-							(more) -> changeStored(filter, ids.get(ids.size() - 1), done, change, changed + more)));
-	}
-
-	/** Those that have returned from the database may still be undoing themselves. */
-	private CompletableFuture<Boolean> room() {
-		Admission admission = this.setup.room().admission();
-		if (admission.isBelow(Levels.START)) {
-			return CompletableFuture.completedFuture(true);
-		}
-		return this.calls.readLocal(Reports::count).thenCompose((count) -> {
-			if (count.getOrDefault(State.RUNNING, 0) == 0) {
-				admission.checkReturn("Further workflows stay in the database");
-				return CompletableFuture.completedFuture(true);
-			}
-			return new CompletableFuture<Boolean>().completeOnTimeout(true, PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-				.thenCompose((paused) -> room());
-		});
-	}
-
-	private CompletableFuture<Integer> changeEach(List<String> ids,
-			Function<String, CompletableFuture<Boolean>> change) {
-		return listings()
-			.inParts(Portions.of(ids, (id) -> 1, CHANGES_AT_ONCE), (part) -> all(part.stream().map(change).toList()))
-			.thenApply((changed) -> Collections.frequency(changed, true));
-	}
-
-	private static <R> CompletableFuture<List<R>> all(List<CompletableFuture<R>> futures) {
-		return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> futures.stream().map(CompletableFuture::join).toList());
+			.thenCompose((ids) -> listings().each(ids, (reports, id) -> Optional.of(id)
+				.filter((same) -> !reports.table().work(id).hasEnded() && new Diagnosis(reports).hasCause(id, cause))))
+			.thenCompose((ids) -> new BulkChange(this.calls, this.setup, cause, change).run(ids, filters)));
 	}
 
 	/** Leaves out the works that are forgotten meanwhile. */

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,6 +31,9 @@ final class KeyLimits {
 	 * brings more. Commands read this, so it must not change.
 	 */
 	static final int LONG_QUEUE = 200;
+
+	/** So many works of a key's queue return to the heap before their turn. */
+	private static final int PREFETCHED = 20;
 
 	private final Map<String, Keys> methods = new TreeMap<>();
 
@@ -58,9 +62,20 @@ final class KeyLimits {
 		if (has(limit)) {
 			return;
 		}
+		Keys before = this.methods.get(limit.method());
+		if (before != null && limit.most() > 0 && before.path().equals(limit.path()) && table.queues != null
+				&& (limit.most() > before.most() || !before.ids().allMatch(table.works()::containsKey))) {
+			resize(table, before, limit, at);
+			return;
+		}
+		Stream.ofNullable(before)
+			.flatMap((keys) -> new TreeMap<>(keys.gates()).values().stream())
+			.flatMap((gate) -> gate.queue.stream())
+			.forEach((id) -> table.find(id, Comeback.RESUME));
 		List<String> open = inOrder(table, limit.method());
 		List<String> queued = open.stream().filter((id) -> !holders(id, table.work(id)).isEmpty()).toList();
 		open.forEach((id) -> table.work(id).limitKey = null);
+		open.forEach((id) -> table.outdate(table.work(id), at));
 		this.methods.remove(limit.method());
 		if (limit.most() > 0) {
 			Keys keys = new Keys(limit.path(), limit.most(), new HashMap<>());
@@ -75,14 +90,53 @@ final class KeyLimits {
 		table.reassign(queued.stream().filter((id) -> table.work(id).state == State.WAITING).toList(), at);
 	}
 
+	/** The keys of the works that have left the heap are only known by their gates. */
+	private void resize(WorkTable table, Keys keys, LimitKeys limit, Applied at) {
+		this.methods.put(limit.method(), new Keys(keys.path(), limit.most(), keys.gates()));
+		for (Gate gate : new TreeMap<>(keys.gates()).values()) {
+			gate.atOnce = limit.most();
+			admit(table, limit.method(), gate, at);
+		}
+	}
+
+	private static void admit(WorkTable table, String method, Gate gate, Applied at) {
+		for (String id : gate.admit(method, at)) {
+			Work work = table.find(id, Comeback.RESUME);
+			if (work != null) {
+				table.resume(id, work, at);
+			}
+		}
+		gate.queue.stream().limit(PREFETCHED).forEach((id) -> table.find(id, Comeback.LOAD));
+	}
+
+	/**
+	 * A work that returns to the heap has no place if the limit was replaced meanwhile.
+	 */
+	void restore(String id, Work work) {
+		Keys keys = this.methods.get(work.method);
+		Gate gate = (keys != null) ? keys.gates().get(work.limitKey) : null;
+		if (work.position == null && (gate == null || !(gate.running.contains(id) || gate.queue.contains(id)))) {
+			work.limitKey = null;
+		}
+	}
+
+	/** Lets a table that only serves a query see the gates of a method in another one. */
+	void share(KeyLimits other, String method) {
+		Optional.ofNullable(other.methods.get(method)).ifPresent((keys) -> this.methods.put(method, keys));
+	}
+
+	boolean hasLimit(String method) {
+		return this.methods.containsKey(method);
+	}
+
 	/**
 	 * Returns the works of a method that are in progress, those of each present key in
 	 * their order.
 	 */
 	private List<String> inOrder(WorkTable table, String method) {
 		Stream<String> known = Stream.ofNullable(this.methods.get(method))
-			.flatMap((keys) -> new TreeMap<>(keys.gates()).values().stream())
-			.flatMap((gate) -> Stream.concat(gate.running.stream().sorted(), gate.queue.stream()));
+			.flatMap(Keys::ids)
+			.filter(table.works()::containsKey);
 		Predicate<String> open = (id) -> {
 			Work work = table.work(id);
 			return work.method.equals(method) && !work.hasEnded() && work.state != State.FAILED
@@ -120,7 +174,7 @@ final class KeyLimits {
 		if (keys != null && work.limitKey != null) {
 			Gate gate = keys.gate(work);
 			gate.leave(id);
-			gate.admit(work.method, at).forEach((next) -> table.resume(next, table.work(next), at));
+			admit(table, work.method, gate, at);
 			if (gate.running.isEmpty()) {
 				keys.gates().remove(work.limitKey);
 			}
@@ -160,6 +214,13 @@ final class KeyLimits {
 	 * long.
 	 */
 	private record Keys(String path, int most, Map<String, Gate> gates) {
+
+		/** Returns the works of each key in their order. */
+		Stream<String> ids() {
+			return new TreeMap<>(this.gates).values()
+				.stream()
+				.flatMap((gate) -> Stream.concat(gate.running.stream().sorted(), gate.queue.stream()));
+		}
 
 		String digestOf(Work work) {
 			byte[] key = find(work.argument, this.path).toString().getBytes(StandardCharsets.UTF_8);

@@ -6,15 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
+import io.omnipaxos.work.Diagnosis.Group;
+import io.omnipaxos.work.RowCounts.Fault;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * because no command is applied while a query runs.
  */
 record Listings(Calls calls, Setup setup) {
-
-	/** The states that a row can have. */
-	private static final List<State> STORED = List.of(State.WAITING, State.DONE, State.CANCELLED);
 
 	/** Counting rows takes too long beyond this. */
 	private static final int MAX_COUNTED = 100_000;
@@ -41,25 +42,28 @@ record Listings(Calls calls, Setup setup) {
 				part.stream()
 					.filter((id) -> reports.table().works().containsKey(id) && !reports.needsRow(id))
 					.forEach((id) -> query.apply(reports, id).ifPresent((result) -> found.put(id, result)));
-				return Map.entry(RowReports.of(reports), part.stream().filter(reports::needsRow).toList());
-			}).thenCompose((rest) -> eachRow(rest.getValue(), (row) -> {
-				String id = row.head().id();
-				return query.apply(rest.getKey().on(row), id).map((result) -> Map.entry(id, result));
-			})).thenApply((stored) -> {
-				stored.forEach((one) -> found.put(one.getKey(), one.getValue()));
-				return part.stream().map(found::get).filter(Objects::nonNull).toList();
-			});
+				return part.stream().filter(reports::needsRow).toList();
+			})
+				.thenCompose((rest) -> eachRow(rest,
+						(reports, id) -> query.apply(reports, id).map((result) -> Map.entry(id, result))))
+				.thenApply((stored) -> {
+					stored.forEach((one) -> found.put(one.getKey(), one.getValue()));
+					return part.stream().map(found::get).filter(Objects::nonNull).toList();
+				});
 		});
 	}
 
-	private <R> CompletableFuture<List<R>> eachRow(List<String> ids, Function<WorkflowRow, Optional<R>> query) {
+	private <R> CompletableFuture<List<R>> eachRow(List<String> ids, BiFunction<Reports, String, Optional<R>> query) {
 		if (ids.isEmpty()) {
 			return CompletableFuture.completedFuture(List.of());
 		}
 		return ask((rows) -> rows.heads(ids))
 			.thenCompose((heads) -> inParts(Portions.of(heads, Head::length, 4 * Portions.BYTES),
 					(part) -> ask((rows) -> rows.rows(part.stream().map(Head::id).toList()))
-						.thenApply((found) -> found.stream().flatMap((row) -> query.apply(row).stream()).toList())));
+						.thenApply((found) -> found.stream().map(StoredWork::read).toList())
+						.thenCompose((found) -> this.calls.readLocal((real) -> found.stream()
+							.flatMap((row) -> query.apply(RowReports.on(real, row), row.id).stream())
+							.toList()))));
 	}
 
 	<T, R> CompletableFuture<List<R>> inParts(List<List<T>> parts,
@@ -76,47 +80,96 @@ record Listings(Calls calls, Setup setup) {
 		return this.setup.lookups().slow.call(query);
 	}
 
-	/** Returns whether works that a filter selects may have left the heap. */
-	static boolean mayBeStored(Reports reports, WorkFilter filter) {
+	/**
+	 * Returns what selects the rows of a filter, one state each. The counts in the state
+	 * tell which ones are worth a query.
+	 * @param cause the {@linkplain Fault#cause cause} that they must have, if any
+	 */
+	static List<Selection> selections(Reports reports, WorkFilter filter, @Nullable String cause) {
 		Archive archive = reports.table().archive;
-		return archive != null && archive.evictions() > 0 && !statesOf(filter).isEmpty()
-				&& (filter.state() != State.WAITING || archive.waiting() > 0);
+		if (archive == null || archive.evictions() == 0) {
+			return List.of();
+		}
+		if (cause != null) {
+			return groups(reports, filter, cause)
+				.map((group) -> selection(filter.ofMethod(group.method()), group.rows()))
+				.toList();
+		}
+		List<Selection> selections = new ArrayList<>();
+		for (State state : statesOf(filter)) {
+			if (state == State.DONE || state == State.CANCELLED
+					|| methodsOf(archive, filter).anyMatch((method) -> archive.rows(method, state.name()) > 0)) {
+				selections.add(selection(filter, state.name()));
+			}
+			methodsOf(archive, filter).filter(
+					(method) -> archive.rows(method, StoredWork.QUEUED) > 0 && reports.stateOfQueued(method) == state)
+				.forEach((method) -> selections.add(selection(filter.ofMethod(method), StoredWork.QUEUED)));
+		}
+		return selections;
+	}
+
+	private static Stream<Group> groups(Reports reports, WorkFilter filter, String cause) {
+		return new Diagnosis(reports).stored()
+			.stream()
+			.filter((group) -> group.fault().cause().equals(cause) && selects(filter, group.method())
+					&& statesOf(filter).contains(group.state()));
+	}
+
+	private static Stream<String> methodsOf(Archive archive, WorkFilter filter) {
+		return archive.methods().stream().filter((method) -> selects(filter, method));
+	}
+
+	private static boolean selects(WorkFilter filter, String method) {
+		return filter.method() == null || method.equals(filter.method());
 	}
 
 	private static List<State> statesOf(WorkFilter filter) {
-		return STORED.stream().filter((state) -> filter.state() == null || filter.state() == state).toList();
+		State state = filter.state();
+		return (state != null) ? List.of(state) : List.of(State.values());
 	}
 
 	/** Returns any of the works in a state. */
 	CompletableFuture<List<WorkStatus>> list(State state, int most) {
 		WorkFilter filter = WorkFilter.ALL.inState(state);
-		return this.calls.readLocal((reports) -> Map.entry(reports.list(state, most), mayBeStored(reports, filter)))
-			.thenCompose((heap) -> (heap.getValue() && heap.getKey().size() < most) ? page(filter, "", most)
+		return this.calls
+			.readLocal((reports) -> Map.entry(reports.list(state, most), selections(reports, filter, null)))
+			.thenCompose((heap) -> (!heap.getValue().isEmpty() && heap.getKey().size() < most) ? page(filter, "", most)
 					: CompletableFuture.completedFuture(heap.getKey()));
 	}
 
 	/** Returns the works with the lowest ids after one. */
 	CompletableFuture<List<WorkStatus>> page(WorkFilter filter, String after, int most) {
 		return this.calls
-			.readLocal((reports) -> Map.entry(reports.page(filter, after, most), mayBeStored(reports, filter)))
-			.thenCompose((heap) -> !heap.getValue() ? CompletableFuture.completedFuture(heap.getKey())
-					: storedIds(filter, after, most, new ArrayList<>()).thenCompose((stored) -> {
-						TreeSet<String> ids = new TreeSet<>(stored);
-						heap.getKey().forEach((status) -> ids.add(status.id()));
-						return each(ids.stream().limit(most).toList(),
-								(reports, id) -> Optional.of(reports.status(id)));
-					}));
+			.readLocal((reports) -> Map.entry(reports.page(filter, after, most), selections(reports, filter, null)))
+			.thenCompose((heap) -> heap.getValue().isEmpty() ? CompletableFuture.completedFuture(heap.getKey())
+					: eachOf((filter.state() != null) ? heap.getValue() : List.of(selection(filter, null)),
+							(one) -> stored(one, filter, null, after, most, new ArrayList<>()))
+						.thenCompose((stored) -> {
+							TreeSet<String> ids = new TreeSet<>();
+							stored.forEach((head) -> ids.add(head.id()));
+							heap.getKey().forEach((status) -> ids.add(status.id()));
+							return each(ids.stream().limit(most).toList(),
+									(reports, id) -> Optional.of(reports.status(id)));
+						}));
 	}
 
-	/** Adds the ids of selected rows in their order, until there are enough. */
-	CompletableFuture<List<String>> storedIds(WorkFilter filter, String after, int enough, List<String> ids) {
+	/** Runs a query for one selection after the other, and joins the results. */
+	<R> CompletableFuture<List<R>> eachOf(List<Selection> selections,
+			Function<Selection, CompletableFuture<List<R>>> query) {
+		return inParts(selections.stream().map(List::of).toList(), (one) -> query.apply(one.get(0)));
+	}
+
+	/** Adds selected rows in the order of their ids, until there are enough. */
+	CompletableFuture<List<Head>> stored(Selection selection, WorkFilter filter, @Nullable String cause, String after,
+			int enough, List<Head> found) {
 		int asked = Math.min(enough, WorkflowTable.IDS_AT_ONCE);
-		return ask((rows) -> rows.page(selection(filter, filter.state()), after, asked))
-			.thenCompose((heads) -> current(heads, filter).thenComposeAsync((current) -> {
-				current.forEach((head) -> ids.add(head.id()));
-				return (heads.size() < asked || ids.size() >= enough) ? CompletableFuture.completedFuture(ids)
-						: storedIds(filter, heads.get(asked - 1).id(), enough, ids);
-			}, this.setup.threads.callbacks()));
+		return ask((rows) -> rows.page(selection, after, asked))
+			.thenCompose((heads) -> current(heads, filter).thenCompose((current) -> withCause(current, cause))
+				.thenComposeAsync((current) -> {
+					found.addAll(current);
+					return (heads.size() < asked || found.size() >= enough) ? CompletableFuture.completedFuture(found)
+							: stored(selection, filter, cause, heads.get(asked - 1).id(), enough, found);
+				}, this.setup.threads.callbacks()));
 	}
 
 	/** Leaves out the works that have changed in the heap, and don't match any more. */
@@ -126,30 +179,57 @@ record Listings(Calls calls, Setup setup) {
 			.toList());
 	}
 
-	/** Returns the selected rows that were started last: so many of each state. */
-	CompletableFuture<List<Head>> latest(WorkFilter filter, int most) {
-		return ask((rows) -> statesOf(filter).stream()
-			.flatMap((state) -> rows.latest(selection(filter, state), most).stream())
-			.toList()).thenCompose((heads) -> current(heads, filter));
+	private CompletableFuture<List<Head>> withCause(List<Head> heads, @Nullable String cause) {
+		if (cause == null) {
+			return CompletableFuture.completedFuture(heads);
+		}
+		return each(heads.stream().map(Head::id).toList(),
+				(reports, id) -> Optional.of(id).filter((same) -> new Diagnosis(reports).hasCause(id, cause)))
+			.thenApply((ids) -> heads.stream().filter((head) -> ids.contains(head.id())).toList());
+	}
+
+	/**
+	 * Returns so many rows of each selection: those that were started last, or any with a
+	 * cause, which has no column.
+	 */
+	CompletableFuture<List<Head>> latest(List<Selection> selections, WorkFilter filter, @Nullable String cause,
+			int most) {
+		return eachOf(selections, (one) -> (cause != null) ? stored(one, filter, cause, "", most, new ArrayList<>())
+				: ask((rows) -> rows.latest(one, most)).thenCompose((heads) -> current(heads, filter)));
 	}
 
 	/**
 	 * Returns about how many of the selected works are not in the heap. Only a filter
 	 * that the state has no count for needs a query.
 	 */
-	CompletableFuture<Integer> countStored(WorkFilter filter) {
-		Selection selection = selection(filter, filter.state());
-		boolean byState = selection.method() == null && selection.prefix().isEmpty() && selection.step() == null;
-		return this.calls
-			.readLocal((reports) -> byState ? statesOf(filter).stream().mapToInt(reports::countStored).sum()
-					: (int) -reports.ids(filter).filter((id) -> reports.table().work(id).isFinished()).count())
-			.thenCompose((known) -> byState ? CompletableFuture.completedFuture(known)
-					: ask((rows) -> rows.count(selection, MAX_COUNTED)).thenApply((all) -> Math.max(0, all + known)));
+	CompletableFuture<Integer> countStored(List<Selection> selections, WorkFilter filter, @Nullable String cause) {
+		return this.calls.readLocal((reports) -> countOf(reports, filter, cause))
+			.thenCompose((known) -> known.isPresent() ? CompletableFuture.completedFuture(known.getAsInt()) : ask(
+					(rows) -> selections.stream().mapToInt((one) -> rows.count(one, MAX_COUNTED)).sum())
+				.thenCombine(this.calls.readLocal(
+						(reports) -> reports.ids(filter).filter((id) -> reports.table().work(id).isFinished()).count()),
+						(all, inHeap) -> (int) Math.max(0, all - inHeap)));
+	}
+
+	private static OptionalInt countOf(Reports reports, WorkFilter filter, @Nullable String cause) {
+		String method = filter.method();
+		State state = filter.state();
+		if (!filter.idPrefix().isEmpty() || filter.step() != null) {
+			return OptionalInt.empty();
+		}
+		if (cause != null) {
+			return OptionalInt.of(groups(reports, filter, cause).mapToInt(Group::works).sum());
+		}
+		if (method == null) {
+			return OptionalInt.of(statesOf(filter).stream().mapToInt(reports::countStored).sum());
+		}
+		return (state == null || state == State.DONE || state == State.CANCELLED) ? OptionalInt.empty()
+				: OptionalInt.of(reports.countStored(state, method));
 	}
 
 	/** Returns what a filter selects among the rows in a state, or in any. */
-	private static Selection selection(WorkFilter filter, @Nullable State state) {
-		return new Selection((state != null) ? state.name() : null, filter.method(), filter.idPrefix(), filter.step());
+	private static Selection selection(WorkFilter filter, @Nullable String state) {
+		return new Selection(state, filter.method(), filter.idPrefix(), filter.step());
 	}
 
 }

@@ -3,10 +3,13 @@ package io.omnipaxos.work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.internal.server.Participants;
@@ -15,6 +18,7 @@ import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.work.ArchiveCommand.Load;
+import io.omnipaxos.work.StoredWork.Columns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,17 +163,69 @@ final class Lookups {
 		};
 		return (missed ? this.table.read(evictions) : this.table.readLocal(evictions))
 			.thenCompose((seen) -> seen.isEmpty() ? CompletableFuture.completedFuture(true)
-					: row(id).thenCompose((row) -> row.isPresent() ? submit(seen.get(), row.get(), needsRoom)
-							: this.table.submit(new Load(seen.get(), List.of(), List.of(id)))));
+					: (needsRoom ? this.brake.pass() : CompletableFuture.allOf()).thenCompose((passed) -> row(id))
+						.thenCompose((row) -> row.isPresent() ? submit(seen.get(), row.get(), needsRoom)
+								: bring(seen.get(), List.of(), List.of(id))));
 	}
 
 	private CompletableFuture<Boolean> submit(long seen, WorkflowRow row, boolean needsRoom) {
 		Admission admission = this.setup.room().admission();
-		StoredWork.Columns columns = StoredWork.toLoad(row);
 		if (needsRoom && !row.head().line().equals(WorkflowRow.ENDED)) {
 			admission.checkReturn("The workflow '%s' stays in the database".formatted(ForeignText.of(row.head().id())));
 		}
-		return admission.count(columns.bytes(), this.table.submit(new Load(seen, List.of(columns), List.of())));
+		return bring(seen, List.of(row), List.of());
+	}
+
+	/** Tries to load works with one query. Their rows have to fit into the heap. */
+	CompletableFuture<Boolean> loadAll(List<String> ids) {
+		this.setup.room().admission().checkReturn("Further workflows stay in the database");
+		return this.table.readLocal((works) -> (works.archive != null) ? works.archive.evictions() : 0)
+			.thenCompose((seen) -> ask((rows) -> rows.rows(ids)).thenCompose((rows) -> bring(seen, rows, List.of())));
+	}
+
+	/**
+	 * Loads rows after those of their ancestors, and returns whether all are in the heap.
+	 * @param seen the count of evictions before the query for the rows
+	 * @param absent ids that have no row
+	 */
+	CompletableFuture<Boolean> bring(long seen, List<WorkflowRow> rows, List<String> absent) {
+		CompletableFuture<Boolean> loaded = bringParents(seen, rows);
+		if (!absent.isEmpty()) {
+			loaded = andThen(loaded, () -> this.table.submit(new Load(seen, List.of(), absent)));
+		}
+		for (List<Columns> part : Portions.of(rows.stream().map(StoredWork::toLoad).toList(), Columns::bytes,
+				Math.min(Portions.BYTES, this.setup.roomOfEntry()))) {
+			loaded = andThen(loaded,
+					() -> this.setup.room()
+						.admission()
+						.count(part.stream().mapToLong(Columns::bytes).sum(),
+								this.table.submit(new Load(seen, part, List.of()))));
+		}
+		return loaded;
+	}
+
+	private CompletableFuture<Boolean> bringParents(long seen, List<WorkflowRow> rows) {
+		List<String> parents = rows.stream()
+			.filter((row) -> !row.head().line().equals(WorkflowRow.ENDED))
+			.flatMap((row) -> Stream.ofNullable(StoredWork.read(row).work.parent))
+			.map(Work.Parent::id)
+			.distinct()
+			.toList();
+		if (parents.isEmpty()) {
+			return CompletableFuture.completedFuture(true);
+		}
+		return this.table.readLocal((works) -> parents.stream().filter(works::isInDatabase).toList())
+			.thenCompose((ids) -> ids.isEmpty() ? CompletableFuture.completedFuture(true)
+					: ask((table) -> table.rows(ids)).thenCompose((found) -> {
+						Set<String> absent = new TreeSet<>(ids);
+						found.forEach((row) -> absent.remove(row.head().id()));
+						return bring(seen, found, List.copyOf(absent));
+					}));
+	}
+
+	private static CompletableFuture<Boolean> andThen(CompletableFuture<Boolean> first,
+			Supplier<CompletableFuture<Boolean>> next) {
+		return first.thenCompose((done) -> done ? next.get() : first);
 	}
 
 	/** Whether the state has an {@link Archive}. */

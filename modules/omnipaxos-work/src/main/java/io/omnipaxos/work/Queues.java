@@ -78,13 +78,25 @@ record Queues(Reports reports) {
 		Archive archive = table().archive;
 		if (archive != null) {
 			archive.resting
-				.forEach((method, resting) -> tallies.computeIfAbsent(method, (removed) -> new Tally()).others
-					.merge(State.WAITING, resting.works(), Integer::sum));
+				.forEach((method, resting) -> addRows(tallies.computeIfAbsent(method, (removed) -> new Tally()), method,
+						resting.works(), archive.counts().getOrDefault(method, new RowCounts())));
 			archive.backlogs
 				.forEach((name, backlog) -> tallies.computeIfAbsent(Backlog.methodOf(name), (removed) -> new Tally())
 					.queue(backlog.stored, (backlog.stored > 0) ? backlog.since : Long.MAX_VALUE));
 		}
 		return new TreeMap<>(tallies).entrySet().stream().map((one) -> row(one.getKey(), one.getValue())).toList();
+	}
+
+	/** The first works of a queue are in the heap, so they tell its age. */
+	private void addRows(Tally tally, String method, int rows, RowCounts counts) {
+		int unserved = (this.reports.stateOfQueued(method) == State.STUCK) ? counts.of(StoredWork.QUEUED) : 0;
+		int queued = counts.of(StoredWork.QUEUED) - unserved + counts.of(RowCounts.Trait.WAITS_FOR_KEY);
+		int stuck = counts.of(State.STUCK.name()) + unserved;
+		int failed = counts.of(State.FAILED.name());
+		tally.queue(queued, Long.MAX_VALUE);
+		tally.others.merge(State.STUCK, stuck, Integer::sum);
+		tally.others.merge(State.FAILED, failed, Integer::sum);
+		tally.others.merge(State.WAITING, rows - queued - stuck - failed, Integer::sum);
 	}
 
 	private void add(Tally tally, String id, Work work) {
@@ -114,8 +126,9 @@ record Queues(Reports reports) {
 	 */
 	private boolean isBehindWaiting(String id, Work work) {
 		Set<String> holders = table().keyLimits.holders(id, work);
-		return !holders.isEmpty()
-				&& holders.stream().allMatch((one) -> this.reports.state(one, table().work(one)) == State.WAITING);
+		return !holders.isEmpty() && holders.stream()
+			.allMatch((one) -> !table().works().containsKey(one)
+					|| this.reports.state(one, table().work(one)) == State.WAITING);
 	}
 
 	private MethodRow row(String method, Tally tally) {

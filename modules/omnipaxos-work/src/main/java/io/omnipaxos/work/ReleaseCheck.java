@@ -105,28 +105,41 @@ final class ReleaseCheck {
 	}
 
 	private void checkRows(BeanMethod method) {
+		if (checkRows(new Line(Line.Kind.UNDO, method.name()))
+				&& checkRows(new Line(Line.Kind.RESTING, method.name()))) {
+			this.host.tell(new Checked(method.name(), method.code()));
+		}
+	}
+
+	/** Returns whether it has seen all of them. */
+	private boolean checkRows(Line line) {
 		Setup setup = this.host.setup();
 		Listings listings = new Listings(new Calls(this.table, setup), setup);
-		List<Head> heads = rowsAfter(method, Long.MIN_VALUE, "");
+		List<Head> heads = rowsAfter(line, Long.MIN_VALUE, "");
 		while (!heads.isEmpty()) {
 			for (List<Head> part : Portions.of(heads, Head::length, 4 * Portions.BYTES)) {
 				if (isOver()) {
-					return;
+					return false;
 				}
-				listings.each(part.stream().map(Head::id).toList(), (reports, id) -> candidate(reports.table(), id))
+				listings
+					.each(part.stream().filter(ReleaseCheck::mayWait).map(Head::id).toList(),
+							(reports, id) -> candidate(reports.table(), id))
 					.join()
 					.forEach(this::check);
 			}
 			Head last = heads.get(heads.size() - 1);
-			heads = rowsAfter(method, last.place(), last.id());
+			heads = rowsAfter(line, last.place(), last.id());
 		}
-		this.host.tell(new Checked(method.name(), method.code()));
+		return true;
 	}
 
-	private List<Head> rowsAfter(BeanMethod method, long place, String id) {
+	private static boolean mayWait(Head row) {
+		return !row.state().equals(State.FAILED.name()) && !row.state().equals(StoredWork.QUEUED);
+	}
+
+	private List<Head> rowsAfter(Line line, long place, String id) {
 		return this.host.setup().lookups().slow
-			.call((rows) -> rows.line(StoredWork.restingLine(method.name()), place, id, Long.MAX_VALUE,
-					WorkflowTable.IDS_AT_ONCE))
+			.call((rows) -> rows.line(line.name(), place, id, Long.MAX_VALUE, WorkflowTable.IDS_AT_ONCE))
 			.join();
 	}
 

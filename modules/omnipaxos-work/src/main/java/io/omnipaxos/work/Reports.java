@@ -69,8 +69,24 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		if (archive == null) {
 			return 0;
 		}
-		return (state == State.WAITING) ? archive.waiting()
-				: archive.ends(state).total(this.now, this.table.finished.time());
+		return (state == State.DONE || state == State.CANCELLED)
+				? archive.ends(state).total(this.now, this.table.finished.time())
+				: archive.methods().stream().mapToInt((method) -> countStored(state, method)).sum();
+	}
+
+	/** The same for the works of a method that have not ended. */
+	int countStored(State state, String method) {
+		Archive archive = this.table.archive;
+		return (archive == null) ? 0 : archive.rows(method, state.name())
+				+ ((stateOfQueued(method) == state) ? archive.rows(method, StoredWork.QUEUED) : 0);
+	}
+
+	/** Returns the state that users see of the works in the queue of a method. */
+	State stateOfQueued(String method) {
+		if (this.table.workersWith(method).isEmpty()) {
+			return this.coming.contains(method) ? State.WAITING : State.STUCK;
+		}
+		return this.table.isOpen(method) ? State.RUNNING : State.WAITING;
 	}
 
 	/** Returns how many works run, wait, are stuck and have failed. */
@@ -80,8 +96,10 @@ record Reports(WorkTable table, long now, Set<String> coming) {
 		int stuck = (int) unassigned().count() + (int) stuck().count() + this.table.overdue().size();
 		int failed = this.table.failed().size();
 		int waiting = this.table.works().size() - running - stuck - failed - this.table.ended().size()
-				- this.table.unclaimed().size() + countStored(State.WAITING);
-		return Map.of(State.RUNNING, running, State.WAITING, waiting, State.STUCK, stuck, State.FAILED, failed);
+				- this.table.unclaimed().size();
+		return Map.of(State.RUNNING, running + countStored(State.RUNNING), State.WAITING,
+				waiting + countStored(State.WAITING), State.STUCK, stuck + countStored(State.STUCK), State.FAILED,
+				failed + countStored(State.FAILED));
 	}
 
 	/** Returns the state that users see. */

@@ -10,15 +10,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.WorkStatus.State;
 import org.jspecify.annotations.Nullable;
 
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+
 /**
- * Keeps deadlines from cancelling works that only wait in a queue. The worker that has
- * joined last moves their timers, a minute at a time, so they still fire if it crashes.
- * The commands can't decide this, because they have to do the same on a node of 0.0.6.
- * One update runs at a time.
+ * Keeps deadlines from cancelling works that only wait in a queue, at format level 7. The
+ * worker that has joined last moves their timers, a minute at a time, so they still fire
+ * if it crashes. The commands can't decide this, because they have to do the same on a
+ * node of 0.0.6. One update runs at a time.
  */
 final class Reprieves {
 
@@ -62,6 +63,9 @@ final class Reprieves {
 	private Stream<String> endangered(Reports reports) {
 		WorkTable works = reports.table();
 		Activity activity = works.history().activity;
+		if (works.level() >= V0_1_0) {
+			return Stream.empty();
+		}
 		if (activity.hasDeadlines == null) {
 			activity.hasDeadlines = works.works().values().stream().anyMatch((work) -> work.deadline != null);
 		}
@@ -89,7 +93,8 @@ final class Reprieves {
 			// It has restarted, maybe before the move, which must not cancel this round.
 			return original;
 		}
-		if (work.deadline != null && new Queues(reports).isQueued(id, work) && !hasRunLate(work)) {
+		if (work.deadline != null && new Queues(reports).isQueued(id, work)
+				&& !Deadlines.hasRunLate(work, work.deadline)) {
 			return (timer.due() - now < MARGIN_MILLIS) ? timer.at(now + REPRIEVE_MILLIS) : null;
 		}
 		if (timer.due() == original.due()) {
@@ -101,13 +106,6 @@ final class Reprieves {
 			return (timer.due() > end) ? timer.at(end) : null;
 		}
 		return original;
-	}
-
-	/**
-	 * A work that keeps retrying is queued again and again, and gets only one more run.
-	 */
-	private static boolean hasRunLate(Work work) {
-		return work.steps.values().stream().anyMatch((step) -> step.kind() == Kind.RUN && step.time() > deadline(work));
 	}
 
 	private static long deadline(Work work) {

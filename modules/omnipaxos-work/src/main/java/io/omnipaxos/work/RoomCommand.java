@@ -72,7 +72,13 @@ sealed interface RoomCommand<R extends @Nullable Object> extends WorkCommand<R> 
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
-			table.awaitingRoom.choose(table, this.level, this.most).forEach((id) -> table.run(id, table.work(id), at));
+			for (String id : table.awaitingRoom.choose(table, this.level, this.most)) {
+				Work work = table.find(id, Comeback.RESUME);
+				table.awaitingRoom.remove(id);
+				if (work != null) {
+					table.run(id, work, at);
+				}
+			}
 			return null;
 		}
 

@@ -1,36 +1,33 @@
 package io.omnipaxos.work;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-
-import io.omnipaxos.support.internal.shared.WorkflowRow;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets a query that was written for the heap run on a row: it gets a table with only that
- * work. Immutable.
- *
- * @param paused the methods that are paused
- */
-record RowReports(long now, @Nullable Retention retention, Set<String> paused) {
+/** Lets a query that was written for the heap run on a row. */
+final class RowReports {
 
-	/** Takes what such queries need of the real table. For the thread of a query. */
-	static RowReports of(Reports reports) {
-		WorkTable table = reports.table();
-		return new RowReports(reports.now(), table.retention,
-				table.gates().keySet().stream().filter(table::isPaused).collect(Collectors.toSet()));
+	private RowReports() {
 	}
 
-	/** Returns the reports on a row, or on no work. */
-	Reports on(@Nullable WorkflowRow row) {
+	/**
+	 * Returns the reports on a table that has only the work of a row, or none, and what
+	 * that work waits for in the real one. For the thread of a query.
+	 */
+	static Reports on(Reports real, @Nullable StoredWork row) {
+		WorkTable table = real.table();
 		WorkTable scratch = new WorkTable();
 		scratch.archive = new Archive();
-		scratch.retention = this.retention;
-		this.paused.forEach((method) -> scratch.gates().computeIfAbsent(method, (first) -> new Gate()).paused = true);
+		scratch.retention = table.retention;
+		scratch.workers().putAll(table.workers());
+		scratch.gates().putAll(table.gates());
+		scratch.queues = new ReadyQueues();
 		if (row != null) {
-			StoredWork.read(row).addTo(scratch);
+			row.addTo(scratch);
+			scratch.keyLimits.share(table.keyLimits, row.work.method);
+			if (table.awaitingRoom.contains(row.id)) {
+				scratch.awaitingRoom.add(row.id, Levels.FIRST_STEP);
+			}
 		}
-		return new Reports(scratch, this.now);
+		return new Reports(scratch, real.now(), real.coming());
 	}
 
 }

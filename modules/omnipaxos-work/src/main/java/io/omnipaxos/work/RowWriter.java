@@ -91,7 +91,7 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 		while (ids.hasNext() && bytes < BATCH_BYTES) {
 			String id = ids.next();
 			if (works.works().containsKey(id) && wanted.test(id)) {
-				copies.add(StoredWork.of(id, works.work(id)));
+				copies.add(StoredWork.of(works, id));
 				bytes += works.work(id).length;
 			}
 		}

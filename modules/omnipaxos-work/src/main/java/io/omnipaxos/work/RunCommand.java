@@ -1,6 +1,5 @@
 package io.omnipaxos.work;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +59,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 			if (work.starts != null) {
 				work.ended(Work.METHOD);
 				work.starts.put(this.name, this.starts);
+				Deadlines.begunAgain(table, this.id, work, this.name, at);
 			}
 			return Next.of(table, work);
 		}
@@ -84,6 +84,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 				return Next.STOP;
 			}
 			work.runBy(this.code);
+			Deadlines.begun(table, this.id, work, this.step, at);
 			work.queuedSince = 0;
 			table.history().stored(work, this.name, this.step);
 			Step known = work.steps.get(this.name);
@@ -264,8 +265,7 @@ sealed interface RunCommand<R extends @Nullable Object> extends WorkCommand<R> {
 				work.deadlineMillis = this.millis;
 				table.history().activity.hasDeadlines = true;
 				work.deadline = at.time().toEpochMilli() + this.millis;
-				at.later(Names.ofDeadline(work.key), Duration.ofMillis(this.millis),
-						new TimerCommand.TimeOut(this.id, this.millis));
+				Deadlines.set(this.id, work, work.deadline, at);
 			}
 			return Next.of(table, work);
 		}

@@ -8,18 +8,22 @@ import io.omnipaxos.node.internal.heap.Room;
  * How much of the works stays in the heap before the rest goes to the database. No
  * command depends on it.
  *
- * @param bytes the works of all methods may take so many, and again those that have ended
- * @param works so many works of a method may wait for a thread or a limit, and so many
- * may have ended
- * @param settling a work has to wait for so long before it leaves, as its answer may be
- * about to come
- * @param lookahead a work returns so long before its timer, and does not leave for less
- * than four times as long
+ * @param bytes finished works may take so many, and those that wait twice as many
+ * @param works so many works may have finished
+ * @param lookahead a work returns so long before its timer
  */
-record Shares(long bytes, int works, Duration settling, Duration lookahead) {
+record Shares(long bytes, int works, Duration lookahead) {
+
+	/** More would only make the {@link Lines} slow to read. */
+	private static final long MAX_BUDGET = 32 << 20;
 
 	static Shares of(Room room) {
-		return new Shares(room.limit() / 12, 2000, Duration.ofSeconds(3), Duration.ofSeconds(30));
+		return new Shares(room.limit() / 12, 2000, Duration.ofSeconds(30));
+	}
+
+	/** Returns the bytes that the {@link Lines} share. */
+	long budget() {
+		return Math.min(2 * this.bytes, MAX_BUDGET);
 	}
 
 }

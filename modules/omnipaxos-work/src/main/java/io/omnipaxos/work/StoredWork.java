@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.io.StringWriter;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,11 +21,16 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+
 /**
  * A copy of a work on its way to a row, or from one. Its fields are the format of the
  * column {@code data}.
  */
 final class StoredWork {
+
+	/** The state of the row of a work that is in the queue of its method. */
+	static final String QUEUED = "QUEUED";
 
 	private static final PlainObjects<StoredWork> FORMAT = PlainObjects.of(StoredWork.class);
 
@@ -44,6 +50,23 @@ final class StoredWork {
 	/** How many messages of each name it has left, or {@code null}. */
 	@Nullable Map<String, Long> unread;
 
+	/** The exceptions of a work in progress, or {@code null}. */
+	@Nullable List<Incidents.Dated> incidents;
+
+	/** Their stacks by key, or {@code null}. */
+	@Nullable Map<String, StackTrace> stacks;
+
+	/** Why a work in progress fails, or {@code null}. */
+	RowCounts.@Nullable Fault fault;
+
+	/** The line of a work in progress, or {@code null}. It has its own column. */
+	transient @Nullable Line line;
+
+	transient long place;
+
+	/** What its parent adds to it when it returns. */
+	private transient int lengthOfFamily;
+
 	/** The argument that it had, or {@code null}. It has its own column. */
 	transient @Nullable String argument;
 
@@ -53,6 +76,29 @@ final class StoredWork {
 		stored.id = id;
 		stored.work = work.copy();
 		stored.argument = work.isFinished() ? null : work.argument;
+		return stored;
+	}
+
+	/**
+	 * Copies a work of a table, and of one in progress all that leaves the heap with it.
+	 */
+	static StoredWork of(WorkTable table, String id) {
+		Work work = table.work(id);
+		StoredWork stored = of(id, work);
+		if (work.hasEnded()) {
+			return stored;
+		}
+		stored.line = Line.of(table, id, work);
+		stored.place = Line.placeOf(table, id, work);
+		Work parent = Children.parent(table, work);
+		stored.lengthOfFamily = (parent != null) ? parent.length / Math.max(1, parent.children().size()) : 0;
+		if (table.level() >= V0_1_0 && !table.incidents().of(id).isEmpty()) {
+			Map<String, StackTrace> stacks = new TreeMap<>();
+			stored.incidents = List.copyOf(table.incidents().of(id));
+			stored.incidents.forEach((one) -> stacks.computeIfAbsent(one.incident().stack(),
+					(key) -> table.incidents().stack(one.incident())));
+			stored.stacks = stacks;
+		}
 		return stored;
 	}
 
@@ -101,13 +147,16 @@ final class StoredWork {
 		return new Columns(stub.data(), null, null);
 	}
 
-	/** Returns the line in which works of a method wait for a time or a value. */
-	static String restingLine(String method) {
-		return "resting " + Texts.digest(method);
-	}
-
-	static String backlogLine(String backlog) {
-		return "backlog " + Texts.digest(backlog);
+	/**
+	 * Returns the column {@code state}. What users see of a queued work depends on its
+	 * method. One that gets stuck while it is in the table counts as such from its next
+	 * attempt on, because no command sees that moment.
+	 */
+	static String stateOf(Work work) {
+		if (work.place != null) {
+			return QUEUED;
+		}
+		return ((work.state == State.STUCK && !Stuck.isReached(work, work.since)) ? State.WAITING : work.state).name();
 	}
 
 	WorkflowRow row() {
@@ -120,12 +169,10 @@ final class StoredWork {
 		int length = Stream.of(this.argument, outcome, readable, data)
 			.mapToInt((text) -> (text != null) ? text.length() : 0)
 			.sum();
-		String line = copy.hasEnded() ? WorkflowRow.ENDED
-				: (copy.position != null) ? backlogLine(Backlog.nameOf(copy)) : restingLine(copy.method);
-		long place = copy.hasEnded() ? copy.since : (copy.position != null) ? copy.position : copy.due();
+		String name = copy.hasEnded() ? WorkflowRow.ENDED : Objects.requireNonNull(this.line).name();
 		return new WorkflowRow(
-				new Head(this.id, copy.method, copy.state.name(), Objects.requireNonNullElse(copy.started, copy.since),
-						copy.revision(), line, place, length),
+				new Head(this.id, copy.method, stateOf(copy), Objects.requireNonNullElse(copy.started, copy.since),
+						copy.revision(), name, copy.hasEnded() ? copy.since : this.place, length + this.lengthOfFamily),
 				StepStatuses.stepOf(copy), this.argument, outcome, readable, data);
 	}
 
@@ -137,6 +184,9 @@ final class StoredWork {
 		rest.steps = this.steps;
 		rest.compensations = this.compensations;
 		rest.unread = this.unread;
+		rest.incidents = this.incidents;
+		rest.stacks = this.stacks;
+		rest.fault = this.fault;
 		StringWriter text = new StringWriter();
 		try (JsonGenerator json = ASCII.createGenerator(text)) {
 			FORMAT.write(rest, json);
@@ -173,6 +223,19 @@ final class StoredWork {
 	void addTo(WorkTable scratch) {
 		scratch.works().put(this.id, this.work);
 		addTo(scratch.history());
+		addIncidentsTo(scratch);
+		if (this.work.place != null) {
+			scratch.queues().add(this.id, this.work);
+		}
+		if (this.work.state == State.STUCK) {
+			scratch.stuck().add(this.id);
+		}
+	}
+
+	void addIncidentsTo(WorkTable table) {
+		if (this.incidents != null && this.stacks != null) {
+			table.incidents().restore(this.id, this.incidents, this.stacks);
+		}
 	}
 
 	/** Adds the argument and the steps that a finished work had, if they are known. */

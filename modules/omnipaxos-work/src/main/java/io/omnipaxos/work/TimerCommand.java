@@ -34,7 +34,9 @@ sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R>
 				// Steps that failed together are run again together.
 				work.steps.replaceAll((name, other) -> (other.phase() == Phase.WAITING && other.end() <= now)
 						? other.due(now) : other);
-				table.wake(this.id, work, this.name, step.due(now), at);
+				table.put(work, this.name, step.due(now));
+				table.schedule(this.id, work, at);
+				table.resume(this.id, work, step.end(), at);
 			}
 			return null;
 		}
@@ -47,7 +49,7 @@ sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R>
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			Work work = table.works().get(this.id);
-			if (work != null && !work.hasEnded() && !work.cancelling) {
+			if (work != null && !work.hasEnded() && !work.cancelling && !Deadlines.spare(table, work)) {
 				table.force(work, Names.CAUSE_OF_UNDO,
 						Step.causeOfUndo(Failure.ofDeadline(Duration.ofMillis(this.millis))));
 				Children.cancel(table, this.id, at);

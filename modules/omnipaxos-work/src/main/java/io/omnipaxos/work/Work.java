@@ -226,11 +226,17 @@ final class Work implements Sparse, Cloneable {
 		return Math.max(this.turn, this.changed);
 	}
 
+	/** Returns whether it could run if it had the place of its key. */
+	boolean waitsForKey() {
+		return this.queuedSince != 0 && this.limitKey != null && this.worker == NONE && this.place == null
+				&& this.position == null;
+	}
+
 	/** Returns when its next timer fires, or {@link Step#NEVER}. */
 	long due() {
 		String next = next();
 		return Math.min((next != null) ? step(next).end() : Step.NEVER,
-				Objects.requireNonNullElse(this.deadline, Step.NEVER));
+				(this.deadline != null && !this.cancelling) ? this.deadline : Step.NEVER);
 	}
 
 	/** Returns the milliseconds that its deadline has allowed, if it has one. */

@@ -198,6 +198,19 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		return work;
 	}
 
+	/**
+	 * Returns a work in progress that the state refers to. If that has left the heap, it
+	 * is asked for, and the result is {@code null}. For commands only.
+	 * @param missed what happens to it when it returns
+	 */
+	@Nullable Work find(String id, Comeback missed) {
+		Work work = this.works.get(id);
+		if (work == null && this.archive != null) {
+			this.archive.want(id, missed);
+		}
+		return work;
+	}
+
 	WorkRefusedException unknown(String id) {
 		return isInDatabase(id) ? notLoaded(id) : this.finished.forgotten(id);
 	}
@@ -309,6 +322,13 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	void touch(Work work, Applied at) {
 		if (this.archive != null) {
 			work.changed = at.index();
+		}
+	}
+
+	/** The same for a change of a work that can't have a row at format level 7. */
+	void outdate(Work work, Applied at) {
+		if (this.queues != null) {
+			touch(work, at);
 		}
 	}
 
@@ -498,6 +518,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		release(id, work, at);
 		work.place = null;
 		work.queuedSince = 0;
+		Deadlines.rests(this, id, work, at);
 		touch(work, at);
 		work.change(work.keepsFailing() ? State.STUCK : State.WAITING, at);
 		if (work.state == State.STUCK) {
@@ -529,9 +550,18 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	/** Has a work run again if it waits, or as soon as it would. */
 	void resume(String id, Work work, Applied at) {
 		work.woken = true;
+		outdate(work, at);
 		if (work.state == State.WAITING || work.state == State.STUCK) {
 			run(id, work, at);
 		}
+	}
+
+	/** The same for a timer, which may have been due long before the work got it. */
+	void resume(String id, Work work, long due, Applied at) {
+		if (this.queues != null && work.queuedSince == 0 && work.worker == Work.NONE && work.state != State.FAILED) {
+			work.queuedSince = Math.min(due, at.time().toEpochMilli());
+		}
+		resume(id, work, at);
 	}
 
 	/** Has a work begin again, behind those that wait for its limits. */
@@ -562,6 +592,7 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		work.starts = null;
 		if (state == State.FAILED) {
 			this.failed.add(id);
+			Deadlines.rests(this, id, work, at);
 		}
 		else {
 			this.history.ended(work);

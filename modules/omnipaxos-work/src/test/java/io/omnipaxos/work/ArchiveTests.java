@@ -5,6 +5,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,9 +40,9 @@ import static org.assertj.core.api.Assertions.tuple;
 class ArchiveTests {
 
 	/** Every work leaves the heap as soon as it can. */
-	private static final Shares NONE = new Shares(1, 2, Duration.ZERO, Duration.ofMillis(150));
+	private static final Shares NONE = new Shares(1, 2, Duration.ofMillis(150));
 
-	private static final Shares ALL = new Shares(1 << 30, 2000, Duration.ZERO, Duration.ofSeconds(30));
+	private static final Shares ALL = new Shares(1 << 30, 2000, Duration.ofSeconds(30));
 
 	private final JdbcDataSource database = new JdbcDataSource();
 
@@ -251,7 +252,8 @@ class ArchiveTests {
 		answer(work.start(kind + "-0", Shop::check, kind));
 		patiently().until(() -> cluster.look((table) -> table.archive != null && !table.archive.backlogs.isEmpty()));
 		IntStream.range(1, 4).forEach((i) -> answer(work.start(kind + "-" + i, Shop::check, kind)));
-		patiently().until(() -> cluster.look((table) -> table.archive != null && table.archive.waiting() == 3));
+		patiently().until(() -> cluster
+			.look((table) -> table.archive != null && table.archive.rows("shop.check", "WAITING") == 3));
 		answer(work.resume("shop.check"));
 	}
 
@@ -298,6 +300,89 @@ class ArchiveTests {
 			assertThat(answer(work.cancelAll(WorkFilter.ALL.inState(State.WAITING)))).isEqualTo(5);
 			patiently().until(() -> answer(work.list(State.CANCELLED, 10)).size() == 5);
 			assertThat(answer(work.list(State.WAITING, 10))).isEmpty();
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void failedWorkflowsLeaveTheHeapAndOperatorsStillFindThemByTheirCause() {
+		try (WorkCluster cluster = cluster(NONE)) {
+			DurableWork work = cluster.work(0);
+			IntStream.range(0, 3).forEach((i) -> answer(work.start("bad-" + i, Shop::check, "bad")));
+			answer(work.start("retrying", Shop::insist, "tea"));
+			awaitEmptyHeap(cluster);
+			assertThat(answer(work.count())).containsEntry(State.FAILED, 3).containsEntry(State.WAITING, 1);
+			assertThat(answer(work.list(State.FAILED, 10))).hasSize(3)
+				.allMatch((one) -> one.reason().contains("It is bad"));
+			assertThat(answer(inspection(cluster).details("bad-1", false)).orElseThrow().toString())
+				.contains("Shop.check(");
+			Inspection.Cause cause = answer(inspection(cluster).causes(10)).get(0);
+			assertThat(cause).extracting(Inspection.Cause::failed, Inspection.Cause::example)
+				.containsExactly(3, "bad-0");
+			Selection same = new Selection(null, null, null, null, cause.key());
+			assertThat(answer(inspection(cluster).latest(same, 0, 2)))
+				.extracting(Inspection.Listing::total, (listing) -> listing.rows().size())
+				.containsExactly(3, 2);
+			assertThat(answer(inspection(cluster).retry(same))).isEqualTo(3);
+			awaitEmptyHeap(cluster);
+			assertThat(answer(work.cancelAll(WorkFilter.ALL))).isEqualTo(3);
+			patiently().until(() -> answer(work.list(State.CANCELLED, 10)).size() == 3);
+			assertThat(answer(work.count())).containsEntry(State.FAILED, 0);
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void aFamilyLeavesTheHeapAndReturnsForAnAnswerToTheChildOrACancellationOfTheParent() {
+		try (WorkCluster cluster = cluster(NONE)) {
+			DurableWork work = cluster.work(1);
+			answer(work.start("answered", Shop::escalate, "tea"));
+			answer(work.start("cancelled", Shop::escalate, "tea"));
+			awaitEmptyHeap(cluster);
+			assertThat(answer(work.count())).containsEntry(State.WAITING, 4);
+			answer(work.answer("answered/boss", "approval", "ann"));
+			assertThat(answer(work.result("answered", String.class))).isEqualTo("tea for ann");
+			answer(work.cancel("cancelled"));
+			cluster.await("cancelled", State.CANCELLED);
+			assertThat(cluster.status("cancelled/boss").state()).isEqualTo(State.CANCELLED);
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void theHolderAndTheQueueOfAKeyLeaveTheHeapAndKeepTheirOrder() {
+		try (WorkCluster cluster = cluster(NONE)) {
+			DurableWork work = cluster.work(1);
+			answer(work.start("first", Shop::reserve, "seat"));
+			answer(work.start("second", Shop::reserve, "seat"));
+			awaitEmptyHeap(cluster);
+			assertThat(cluster.status("second").reason()).endsWith("the same key: [first]");
+			answer(work.answer("second", "paid", "bob"));
+			awaitEmptyHeap(cluster);
+			answer(work.answer("first", "paid", "ann"));
+			answer(work.result("second", Void.class));
+			assertThat(this.shop.mails).containsExactly("ann", "bob");
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void queuedWorkflowsInTheTableAreListedAndOutliveTheirDeadlines() {
+		try (WorkCluster cluster = cluster(NONE)) {
+			DurableWork work = cluster.work(1);
+			List<String> ids = List.of("a", "b", "c");
+			ids.forEach((id) -> answer(work.start(id, Shop::renew, "tea")));
+			ids.forEach((id) -> cluster.await(id, "go"));
+			answer(work.pause("shop.renew"));
+			ids.forEach((id) -> answer(work.answer(id, "go", "ann")));
+			patiently().until(() -> sql("select id from omnipaxos_workflow where state = 'QUEUED'").size() >= 2);
+			assertThat(answer(work.list(State.WAITING, 10))).extracting(WorkStatus::reason)
+				.hasSize(3)
+				.containsOnly("waits until its method is resumed");
+			Instant deadline = answer(inspection(cluster).details("c", false)).orElseThrow().deadline();
+			patiently().until(() -> Instant.now().isAfter(deadline.plusSeconds(1)));
+			answer(work.resume("shop.renew"));
+			ids.forEach((id) -> assertThat(answer(work.result(id, String.class))).isEqualTo("renewed"));
 		}
 	}
 
@@ -481,6 +566,24 @@ class ArchiveTests {
 		String approve(String item, Steps steps) {
 			steps.publish("item", item);
 			return item + " for " + steps.await("approval", String.class);
+		}
+
+		@Durable(name = "shop.escalate")
+		String escalate(String item, Steps steps) {
+			return steps.call("boss", Shop::approve, item, String.class);
+		}
+
+		@Durable(name = "shop.reserve", perKey = 1)
+		void reserve(String seat, Steps steps) {
+			String payer = steps.await("paid", String.class);
+			steps.run("confirm", (key) -> this.mails.add(payer));
+		}
+
+		@Durable(name = "shop.renew")
+		String renew(String item, Steps steps) {
+			steps.deadline(Duration.ofSeconds(6));
+			steps.await("go", String.class);
+			return steps.run("charge", String.class, (key) -> "renewed");
 		}
 
 		@Durable(name = "shop.collect")

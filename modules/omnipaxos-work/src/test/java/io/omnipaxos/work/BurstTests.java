@@ -37,7 +37,7 @@ class BurstTests {
 		try (JdbcSharedStorage storage = new JdbcSharedStorage(database, "shop")) {
 			storage.createTables();
 		}
-		Shares shares = new Shares(ROOM / 12, 2000, Duration.ofSeconds(3), Duration.ofSeconds(30));
+		Shares shares = new Shares(ROOM / 12, 2000, Duration.ofSeconds(30));
 		try (WorkCluster cluster = new WorkCluster(database, shares, new Methods())) {
 			IntStream.range(0, 3).forEach((node) -> Room.of(cluster.stock(node).log()).limit(ROOM));
 			DurableWork work = cluster.work(0);

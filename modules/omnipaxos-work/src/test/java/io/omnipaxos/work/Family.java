@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
@@ -37,6 +39,7 @@ import io.omnipaxos.work.WorkCommand.Next;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.Join;
 import io.omnipaxos.work.WorkerCommand.Leave;
+import io.omnipaxos.work.WorkerCommand.RaiseLevel;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
@@ -164,7 +167,7 @@ final class Family {
 		Map<String, Long> revisions = new TreeMap<>();
 		this.table.works().forEach((id, work) -> {
 			if (this.table.archive != null && Archive.canEvict(this.table, id, work)) {
-				this.rows.put(id, StoredWork.of(id, work).row());
+				this.rows.put(id, StoredWork.of(this.table, id).row());
 				revisions.put(id, work.revision());
 			}
 		});
@@ -176,12 +179,22 @@ final class Family {
 	private void load(String id) {
 		if (this.table.isInDatabase(id)) {
 			WorkflowRow row = this.rows.remove(id);
+			Optional.ofNullable(row)
+				.map((found) -> StoredWork.read(found).work)
+				.filter((work) -> !work.hasEnded())
+				.map((work) -> work.parent)
+				.ifPresent((parent) -> load(parent.id()));
 			apply((row != null) ? new Load(Long.MAX_VALUE, List.of(StoredWork.toLoad(row)), List.of())
 					: new Load(Long.MAX_VALUE, List.of(), List.of(id)));
 		}
 	}
 
 	private void happen() {
+		// Half of the histories reach level 8, at their beginning or in the middle.
+		if (this.seed % 4 >= 2 && this.events == ((this.seed % 8 < 4) ? 0 : 30)) {
+			apply(new RaiseLevel(Release.V0_1_0));
+			offerRoom();
+		}
 		this.events++;
 		evict();
 		List<String> open = open();
@@ -218,6 +231,14 @@ final class Family {
 
 	private void join() {
 		this.worker = apply(new Join(Worker.newLock(WorkCluster.pid(0), 0), Set.of(Trip.METHOD)));
+		if (this.table.queues != null) {
+			offerRoom();
+		}
+	}
+
+	/** Some works have to wait in the queue, from which they can leave the heap. */
+	private void offerRoom() {
+		apply(new Report(this.worker, 1, Map.of(Trip.METHOD, 2), List.of(), List.of(), List.of(), List.of()));
 	}
 
 	private void run(String id, Work work) {

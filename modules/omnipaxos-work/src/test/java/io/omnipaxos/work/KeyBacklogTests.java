@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.tuple;
 @Tag("full")
 class KeyBacklogTests {
 
-	private static final Shares SMALL = new Shares(50_000, 2000, Duration.ZERO, Duration.ofSeconds(30));
+	private static final Shares SMALL = new Shares(50_000, 2000, Duration.ofSeconds(30));
 
 	private static final int IN_TABLE = 120;
 
@@ -128,8 +128,13 @@ class KeyBacklogTests {
 		}
 	}
 
+	/** Returns the length of the backlogs, once they have rows. */
 	private static int stored(WorkCluster cluster) {
-		return cluster.look((table) -> (table.archive != null) ? table.archive.waiting() : 0);
+		return cluster.look((table) -> Stream.ofNullable(table.archive)
+			.flatMap((archive) -> archive.backlogs.values().stream())
+			.filter((backlog) -> backlog.stored > 0)
+			.mapToInt((backlog) -> backlog.stored + backlog.present.size())
+			.sum());
 	}
 
 	private static JdbcDataSource database() {

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
@@ -23,6 +24,7 @@ import io.omnipaxos.work.ArchiveCommand.Admit;
 import io.omnipaxos.work.ArchiveCommand.Evict;
 import io.omnipaxos.work.ArchiveCommand.Load;
 import io.omnipaxos.work.ArchiveCommand.OpenBacklog;
+import io.omnipaxos.work.ArchiveCommand.TakeBack;
 import io.omnipaxos.work.ArchiveCommand.UseTable;
 import io.omnipaxos.work.RunCommand.End;
 import io.omnipaxos.work.RunCommand.Pause;
@@ -34,6 +36,7 @@ import io.omnipaxos.work.UserCommand.Send;
 import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.WorkerCommand.RaiseLevel;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +82,11 @@ final class Moves {
 
 	private final List<Actor> actors = new ArrayList<>();
 
+	/** The event before which the format level rises. */
+	private final int rise;
+
+	private long worker;
+
 	private long index;
 
 	private int now;
@@ -90,12 +98,16 @@ final class Moves {
 		this.random = new Random(seed);
 		this.retention = (seed % 2 == 0) ? 20 : 200;
 		this.broken = broken;
+		this.rise = (seed % 3 == 0) ? 0 : (seed % 3 == 1) ? this.random.nextInt(EVENTS) : EVENTS;
 	}
 
 	void live() {
-		apply(new Join(Worker.newLock(WorkCluster.pid(0), 0), Set.of(METHOD)));
+		this.worker = apply(new Join(Worker.newLock(WorkCluster.pid(0), 0), Set.of(METHOD)));
 		apply(new UseTable());
 		for (this.now = 0; this.now < EVENTS; this.now++) {
+			if (this.now == this.rise) {
+				apply(new RaiseLevel(Release.V0_1_0));
+			}
 			happen();
 			check();
 		}
@@ -111,7 +123,14 @@ final class Moves {
 			deleteOldRows();
 		}
 		else if (event < 14) {
-			apply(new OpenBacklog(METHOD));
+			apply((this.table.queues != null && event < 12)
+					? new TakeBack(METHOD, this.random.nextInt(1 + this.now / 10)) : new OpenBacklog(METHOD));
+		}
+		else if (event < 20 && this.table.queues != null) {
+			for (int room : List.of(1, 0)) {
+				apply(new Report(this.worker, this.index, Map.of(METHOD, room), List.of(), List.of(), List.of(),
+						List.of()));
+			}
 		}
 		else if (event < 35) {
 			run(anyId());
@@ -158,7 +177,7 @@ final class Moves {
 		List<WorkflowRow> copies = IDS.stream()
 			.filter((id) -> this.table.works().containsKey(id) && Archive.canEvict(this.table, id, this.table.work(id))
 					&& this.random.nextBoolean())
-			.map((id) -> StoredWork.of(id, this.table.work(id)))
+			.map((id) -> StoredWork.of(this.table, id))
 			.map(StoredWork::row)
 			.toList();
 		Map<String, Long> safe = new HashMap<>();
@@ -205,7 +224,8 @@ final class Moves {
 		long passed = archive().backlogs.getOrDefault(METHOD, new Backlog()).passed;
 		Runnable select = () -> this.rows.values()
 			.stream()
-			.filter((row) -> row.head().line().equals(StoredWork.backlogLine(METHOD)) && row.head().place() > passed)
+			.filter((row) -> row.head().line().equals(new Line(Line.Kind.BACKLOG, METHOD).name())
+					&& row.head().place() > passed)
 			.sorted(Comparator.comparingLong((row) -> row.head().place()))
 			.forEach(found::add);
 		return lookingUp(select, (before) -> seen[0] = load(before, found, List.of()) ? before : -1, () -> {
@@ -309,20 +329,21 @@ final class Moves {
 			}
 			open += promise.ended ? 0 : 1;
 		}
-		int counted = this.table.works().size() - this.table.ended().size() + archive().waiting();
+		int counted = this.table.works().size() - this.table.ended().size() + archive().rows(METHOD, "WAITING")
+				+ archive().rows(METHOD, StoredWork.QUEUED);
 		if (counted != open) {
 			throw new AssertionError("Of %s works in progress, %s are counted".formatted(open, counted));
 		}
-		while (!this.queued.isEmpty() && hasLeftBacklog(this.queued.get(0))) {
+		while (!this.queued.isEmpty() && hasBegun(this.queued.get(0))) {
 			this.queued.remove(0);
 		}
-		if (this.queued.stream().anyMatch(this::hasLeftBacklog)) {
+		if (this.queued.stream().anyMatch(this::hasBegun)) {
 			throw new AssertionError("A work has overtaken " + this.queued.get(0));
 		}
 	}
 
-	private boolean hasLeftBacklog(String id) {
-		return Objects.requireNonNull(find(id)).position == null;
+	private boolean hasBegun(String id) {
+		return Objects.requireNonNull(find(id)).turn != 0;
 	}
 
 	private @Nullable Work find(String id) {

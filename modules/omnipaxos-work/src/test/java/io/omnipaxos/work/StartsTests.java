@@ -99,7 +99,7 @@ class StartsTests {
 
 		assertThat(first.applyTo(table, at)).isTrue();
 		assertThat(first.applyTo(table, at)).isFalse();
-		table.archive.evict(table, Map.of(first.start().id(), table.work(first.start().id()).revision()), at);
+		table.archive.evict(table, Map.of(first.start().id(), table.work(first.start().id()).revision()), Map.of(), at);
 
 		assertThatException().isThrownBy(() -> first.applyTo(table, at)).isInstanceOf(NotLoadedException.class);
 		assertThat(second.applyTo(table, at)).isTrue();

@@ -129,8 +129,9 @@ class StoredFormatTests {
 
 	@Test
 	void theLinesOfRowsHaveADigestOfTheMethod() {
-		assertThat(StoredWork.restingLine("a")).isEqualTo("resting cc175b9c0f136a8");
-		assertThat(StoredWork.backlogLine("a")).isEqualTo("backlog cc175b9c0f136a8");
+		assertThat(new Line(Line.Kind.RESTING, "a").name()).isEqualTo("resting cc175b9c0f136a8");
+		assertThat(new Line(Line.Kind.BACKLOG, "a").name()).isEqualTo("backlog cc175b9c0f136a8");
+		assertThat(new Line(Line.Kind.UNDO, "a").name()).isEqualTo("undo cc175b9c0f136a8");
 	}
 
 	@Test

@@ -1,0 +1,53 @@
+package io.omnipaxos.work;
+
+import java.util.Locale;
+
+import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+
+/**
+ * Where a work waits while no worker holds it, in the heap or as a row. The works of a
+ * line are needed in the order of their places, and no line waits for another one.
+ *
+ * @param owner the name of a method, or that of a {@link Backlog}
+ */
+record Line(Kind kind, String owner) {
+
+	static Line of(WorkTable table, String id, Work work) {
+		if (work.position != null) {
+			return new Line(Kind.BACKLOG, Backlog.nameOf(work));
+		}
+		boolean undo = work.cancelling || (work.deadline != null && work.deadline == placeOf(table, id, work));
+		return new Line((undo && table.level() >= V0_1_0) ? Kind.UNDO : Kind.RESTING, work.method);
+	}
+
+	/** Returns the position of a work in a backlog, or else the time when it can run. */
+	static long placeOf(WorkTable table, String id, Work work) {
+		if (work.position != null) {
+			return work.position;
+		}
+		if (table.isQueued(id, work)) {
+			return work.queuedSince;
+		}
+		// The key calls the next one by its id.
+		return work.waitsForKey() ? Step.NEVER : work.due();
+	}
+
+	/** Returns the value of the column {@code line}. */
+	String name() {
+		return this.kind.name().toLowerCase(Locale.ROOT) + " " + Texts.digest(this.owner);
+	}
+
+	/** The names are stored, so they must not change. */
+	enum Kind {
+
+		/** Cancelled works, and those whose deadline comes next. They pass all limits. */
+		UNDO,
+
+		/** All others, whether they are ready, sleep, retry, wait or have failed. */
+		RESTING,
+
+		BACKLOG
+
+	}
+
+}

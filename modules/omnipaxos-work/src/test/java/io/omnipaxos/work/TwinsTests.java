@@ -1,0 +1,26 @@
+package io.omnipaxos.work;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+/** Seeded histories of {@link Twins}. */
+class TwinsTests {
+
+	private static final int SEEDS = Integer.getInteger("omnipaxos.twins", 20);
+
+	@Test
+	void aWorkflowBehavesTheSameInTheHeapAndInTheTable() {
+		Map<String, Integer> evicted = new TreeMap<>();
+		for (long seed = 0; seed < SEEDS; seed++) {
+			assertThatCode(new Twins(seed, evicted)::live).as("seed %s", seed).doesNotThrowAnyException();
+		}
+		assertThat(evicted).containsKeys("WAITING", "QUEUED", "STUCK", "FAILED", "cancelled", "child", "parent", "key",
+				"room");
+	}
+
+}
