@@ -52,6 +52,15 @@ class ReceiptsTests {
 		assertThat(SENT).filteredOn("17"::equals).hasSize(2);
 	}
 
+	@Test
+	void oneCallStartsManyJobs(@Autowired DurableWork work) {
+		List<OrderPlaced> orders = List.of(new OrderPlaced("18", "ann"), new OrderPlaced("19", "bob"));
+		List<String> ids = work.enqueueAll(Receipts::send, orders).join();
+
+		ids.forEach((id) -> work.result(id, Void.class).join());
+		assertThat(SENT).containsOnlyOnce("18", "19");
+	}
+
 	@SpringBootApplication
 	static class Application {
 
