@@ -115,7 +115,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		Start start = startOf(id, method, argument);
 		WorkTransactions transactions = this.setup.transactions;
 		if (transactions != null && transactions.isActive()) {
-			return this.calls.forCaller(defer(transactions, start, unused));
+			return defer(transactions, start, unused);
 		}
 		CompletableFuture<Boolean> started = admit(start, unused);
 		this.starts.flushIfInStep();
@@ -194,10 +194,10 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 			// The id is free, so the transaction need not wait for the cluster.
 			return CompletableFuture.completedFuture(true);
 		}
-		return this.calls.after(start.id(), () -> this.calls.read(start.id(), (reports) -> {
+		return this.calls.forCaller(this.calls.after(start.id(), () -> this.calls.read(start.id(), (reports) -> {
 			reports.find(start.id()).ifPresent((known) -> start.checkMethod(known.method));
 			return reports.find(start.id()).isEmpty();
-		}));
+		})));
 	}
 
 	/** Submits a start whose transaction has committed. */

@@ -36,6 +36,9 @@ final class JobIds {
 
 	/** Returns the time before which a work does not begin, if it has one. */
 	static Optional<Instant> timeOf(String id) {
+		if (id.indexOf('@') < 0) {
+			return Optional.empty();
+		}
 		Matcher parts = GENERATED.matcher(id);
 		return Optional.ofNullable(parts.matches() ? parts.group(1) : null)
 			.map(Long::valueOf)

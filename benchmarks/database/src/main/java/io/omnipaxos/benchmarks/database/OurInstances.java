@@ -1,10 +1,9 @@
 package io.omnipaxos.benchmarks.database;
 
+import java.util.Collections;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
@@ -46,16 +45,12 @@ record OurInstances(DurableWork work) implements Workflows, JobQueue {
 
 	@Override
 	public void enqueue(Job job) {
-		submit(job).join();
+		(job.isUrgent() ? this.work.enqueue(Methods::urgentJob, job) : this.work.enqueue(Methods::shortJob, job)).join();
 	}
 
 	@Override
 	public void enqueueShort(int count) {
-		Stream.generate(() -> submit(Job.SHORT)).limit(count).toList().forEach(CompletableFuture::join);
-	}
-
-	private CompletableFuture<String> submit(Job job) {
-		return job.isUrgent() ? this.work.enqueue(Methods::urgentJob, job) : this.work.enqueue(Methods::shortJob, job);
+		this.work.enqueueAll(Methods::shortJob, Collections.nCopies(count, Job.SHORT)).join();
 	}
 
 	record Methods(Board board) {
