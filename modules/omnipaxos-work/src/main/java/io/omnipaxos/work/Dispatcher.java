@@ -181,6 +181,11 @@ final class Dispatcher {
 		}
 	}
 
+	/** Notes how long the cluster has taken to answer a report. */
+	void reportTook(long nanos) {
+		this.jobs.values().forEach((slots) -> slots.prefetch().reportTook(nanos));
+	}
+
 	/** Removes the runs that have waited for too long, and returns them. */
 	List<Ticket> surplus() {
 		long now = this.nanoTime.getAsLong();

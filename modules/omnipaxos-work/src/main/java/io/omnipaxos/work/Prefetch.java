@@ -20,6 +20,16 @@ final class Prefetch {
 
 	private long bytes;
 
+	private long window = RECENT;
+
+	/**
+	 * An end waits for the report in flight, and then for its own. If jobs were forgotten
+	 * by then, a slow cluster would only run a few for each commit.
+	 */
+	void reportTook(long nanos) {
+		this.window = RECENT + 2 * nanos;
+	}
+
 	void completed(Ticket job, long begun, long now) {
 		if (now - begun < RECENT) {
 			this.recent.add(new Completed(now, job.bytes()));
@@ -34,7 +44,7 @@ final class Prefetch {
 	}
 
 	private void trim(long now) {
-		while (!this.recent.isEmpty() && (this.bytes > MAX_BYTES || now - this.recent.element().time() > RECENT)) {
+		while (!this.recent.isEmpty() && (this.bytes > MAX_BYTES || now - this.recent.element().time() > this.window)) {
 			this.bytes -= this.recent.remove().bytes();
 		}
 	}

@@ -153,7 +153,7 @@ final class Reporter {
 				called.stream().map((call) -> new Called(call.id(), call.turn(), call.rest())).toList(),
 				commands(taken, Store.class), commands(taken, End.class));
 		this.inFlight = true;
-		return new Draft(report, taken, called, returned);
+		return new Draft(report, taken, called, returned, System.nanoTime());
 	}
 
 	private void answered(Draft draft, @Nullable List<Next> answers, @Nullable Throwable failure) {
@@ -174,6 +174,7 @@ final class Reporter {
 			ends.forEach((end) -> end.answer().completeExceptionally(Objects.requireNonNull(failure)));
 			return;
 		}
+		this.runs.reportTook(System.nanoTime() - draft.sent());
 		draft.returned().forEach((run) -> this.runs.end(run, null));
 		send();
 		for (int i = 0; i < ends.size(); i++) {
@@ -233,7 +234,7 @@ final class Reporter {
 
 	}
 
-	private record Draft(Report report, List<Item> items, List<Call> calls, List<Ticket> returned) {
+	private record Draft(Report report, List<Item> items, List<Call> calls, List<Ticket> returned, long sent) {
 	}
 
 }

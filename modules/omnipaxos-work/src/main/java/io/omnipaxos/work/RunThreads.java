@@ -229,6 +229,10 @@ final class RunThreads {
 		return List.copyOf(this.returning);
 	}
 
+	synchronized void reportTook(long nanos) {
+		this.dispatcher.reportTook(nanos);
+	}
+
 	synchronized Room room(String method) {
 		Room room = this.dispatcher.room(method,
 				() -> (int) this.setup.runs.values()

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -42,6 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /** Starts that share a command, because they come at once or from one call. */
 class EnqueueAllTests {
 
+	private static final int CUSTOMERS = 40;
+
 	private final OmniPaxosNode node = OmniPaxosNode
 		.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1), Timings.server(new NodeId(1))))
 		.storage(new MemoryStorageFactory("data", 0))
@@ -69,7 +72,7 @@ class EnqueueAllTests {
 	void jobsRunOnceInTheOrderOfTheirKey(int level) {
 		start(level);
 		answer(this.work.pause("book"));
-		List<Integer> numbers = IntStream.range(0, 600).boxed().toList();
+		List<Integer> numbers = IntStream.range(0, 540).boxed().toList();
 		long before = this.log.indexes().decided();
 
 		List<String> ids = answer(this.work.enqueueAll(Jobs::book, numbers.stream().map(Booking::of).toList()));
@@ -77,7 +80,8 @@ class EnqueueAllTests {
 		assertThat(this.log.indexes().decided() - before < 100).isEqualTo(level == FormatLevel.NEWEST);
 		answer(this.work.resume("book"));
 		assertThat(ids).extracting((id) -> answer(this.work.result(id, Integer.class))).isEqualTo(numbers);
-		assertThat(this.calls).containsExactlyElementsOf(numbers);
+		assertThat(this.calls.stream().sorted(Comparator.comparing((number) -> number % CUSTOMERS)))
+			.isEqualTo(numbers.stream().sorted(Comparator.comparing((number) -> number % CUSTOMERS)).toList());
 		assertThat(answer(this.work.enqueueAll("book", List.of()))).isEmpty();
 	}
 
@@ -189,7 +193,7 @@ class EnqueueAllTests {
 	record Booking(String customer, int number, String note) {
 
 		static Booking of(int number) {
-			return new Booking("ann", number, "");
+			return new Booking("customer " + number % CUSTOMERS, number, "");
 		}
 
 	}

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
@@ -32,8 +33,11 @@ import io.omnipaxos.work.RunCommand.Store;
 import io.omnipaxos.work.Step.Kind;
 import io.omnipaxos.work.UserCommand.Answer;
 import io.omnipaxos.work.UserCommand.Cancel;
+import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Send;
 import io.omnipaxos.work.UserCommand.Start;
+import io.omnipaxos.work.UserCommand.StartAll;
+import io.omnipaxos.work.UserCommand.StartAll.Declined;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkerCommand.Join;
 import io.omnipaxos.work.WorkerCommand.RaiseLevel;
@@ -277,11 +281,30 @@ final class Moves {
 	}
 
 	private void start(String id) {
-		if (apply(new Start(id, METHOD, "1", null))) {
-			Promise previous = this.promises.put(id, new Promise(this.table.work(id).key));
-			assertThat(previous == null || previous.expired).as("%s was free", id).isTrue();
-			this.queued.add(id);
+		if (this.table.level() >= Release.V0_1_0 && this.random.nextBoolean()) {
+			startAll(List.of(anyId(), id, anyId()));
 		}
+		else if (apply(new Start(id, METHOD, "1", null))) {
+			started(id);
+		}
+	}
+
+	/** Its ids may be repeated, taken, or not looked up. */
+	private void startAll(List<String> ids) {
+		List<Declined> declined = apply(
+				new StartAll(ids.stream().map((id) -> Enqueue.of(new Start(id, METHOD, "1", null))).toList()));
+		assertThat(declined).allMatch((one) -> one.refusal() == null || one.notLoaded());
+		IntStream.range(0, ids.size())
+			.filter((item) -> declined.stream().noneMatch((one) -> one.item() == item))
+			.forEach((item) -> started(ids.get(item)));
+	}
+
+	private void started(String id) {
+		String key = this.table.work(id).key;
+		assertThat(this.promises.values()).noneMatch((other) -> other.key.equals(key));
+		Promise previous = this.promises.put(id, new Promise(key));
+		assertThat(previous == null || previous.expired).as("%s was free", id).isTrue();
+		this.queued.add(id);
 	}
 
 	/** The method waits for an answer, and ends. */

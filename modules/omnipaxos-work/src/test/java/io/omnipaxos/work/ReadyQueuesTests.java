@@ -41,6 +41,15 @@ class ReadyQueuesTests {
 	}
 
 	@Test
+	void prefetchingAlsoGrowsIfCommitsAreSlow() {
+		this.cluster = cluster(3, 400);
+		this.cluster.enqueue("short", 3000, 1);
+		this.cluster.pass(15_000);
+		assertThat(this.cluster.calls("short")).isEqualTo(3000);
+		assertThat(this.cluster.returned).isZero();
+	}
+
+	@Test
 	void aJobBeginsAtOnceBehindLongJobsOfAnotherMethod() {
 		this.cluster.enqueue("long", 100, MINUTE);
 		this.cluster.pass(3000);

@@ -329,6 +329,7 @@ final class SimulatedWorkers {
 					return;
 				}
 				this.rooms.stored(report);
+				this.dispatcher.reportTook(TimeUnit.MILLISECONDS.toNanos(2L * half));
 				SimulatedWorkers.this.returned += report.returned().size();
 				over.forEach(this.ended::remove);
 				over.forEach(this.returning::remove);
