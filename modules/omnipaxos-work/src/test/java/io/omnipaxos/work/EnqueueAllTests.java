@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.model.ClusterConfig;
@@ -24,12 +27,12 @@ import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Applied;
-import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.UserCommand.StartAll;
 import io.omnipaxos.work.UserCommand.StartAll.Declined;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +42,7 @@ import static io.omnipaxos.work.WorkCluster.answer;
 import static io.omnipaxos.work.WorkCluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /** Starts that share a command, because they come at once or from one call. */
 class EnqueueAllTests {
@@ -148,11 +152,40 @@ class EnqueueAllTests {
 	@Test
 	void theStartsOfAStepReachTheLogBeforeItsResult() {
 		start(FormatLevel.NEWEST);
-		answer(this.work.pause("measure"));
 
-		String id = answer(this.work.enqueue(Jobs::fanOut, 20));
+		String id = answer(this.work.enqueue(Jobs::fanOut, 200));
 
-		assertThat(answer(this.work.result(id, Integer.class))).isEqualTo(1 + 20);
+		assertThatNoException().isThrownBy(() -> answer(this.work.result(id, Void.class)));
+	}
+
+	@Test
+	void transactionsOfAnEarlierReleaseStoreOneStartAfterTheOther() {
+		Map<String, Consumer<CompletableFuture<?>>> rows = new LinkedHashMap<>();
+		this.runner.transactions(new WorkTransactions() {
+
+			@Override
+			public boolean isActive() {
+				return true;
+			}
+
+			@Override
+			public void defer(String start, Consumer<CompletableFuture<?>> committed) {
+				rows.put(start, committed);
+			}
+
+			@Override
+			public String once(String id, String key, Callable<@Nullable String> step) {
+				throw new UnsupportedOperationException();
+			}
+
+		});
+		start(FormatLevel.NEWEST);
+
+		List<String> ids = answer(this.work.enqueueAll(Jobs::book, List.of(Booking.of(1), Booking.of(2))));
+		assertThat(answer(this.work.list(WorkFilter.ALL, null, 1))).isEmpty();
+		rows.forEach((start, committed) -> committed.accept(this.runner.startCommitted(start)));
+
+		assertThat(ids).extracting((id) -> answer(this.work.result(id, Integer.class))).containsExactly(1, 2);
 	}
 
 	@Test
@@ -211,14 +244,23 @@ class EnqueueAllTests {
 			return text.hashCode();
 		}
 
-		/** Returns how many works a command finds that it submits after its starts. */
-		@Durable(name = "fan out")
+		/** Its starts are decided although the first one is not answered. */
+		@Durable(name = "fan out", attempts = 1)
 		@SuppressWarnings("FutureReturnValueIgnored")
-		Integer fanOut(Integer count) {
-			IntStream.range(0, count).forEach((number) -> EnqueueAllTests.this.work.enqueue(Jobs::measure, "x"));
-			Replicated<WorkTable> table = WorkTable.TYPE.on(EnqueueAllTests.this.node);
-			return answer(table.submit(new UserCommand.Expire("none"))
-				.thenCompose((applied) -> table.readLocal((works) -> works.works().size())));
+		void fanOut(Integer count) {
+			CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+			CompletableFuture<Boolean> released = new CompletableFuture<>();
+			WorkTable.TYPE.on(EnqueueAllTests.this.node)
+				.readLocal((table) -> blocked.complete(true) && released.join());
+			try {
+				answer(blocked);
+				long before = EnqueueAllTests.this.log.indexes().decided();
+				IntStream.range(0, count).forEach((number) -> EnqueueAllTests.this.work.enqueue(Jobs::measure, "x"));
+				patiently().until(() -> EnqueueAllTests.this.log.indexes().decided() >= before + count);
+			}
+			finally {
+				released.complete(true);
+			}
 		}
 
 	}
