@@ -51,7 +51,10 @@ enum Comeback {
 			long due = work.step(next).end();
 			work.steps.replaceAll((name, step) -> (step.phase() == Phase.WAITING && step.end() <= until)
 					? step.due(step.end()) : step);
-			table.resume(id, work, due, at);
+			if (work.queuedSince == 0 && work.state != State.FAILED) {
+				work.queuedSince = due;
+			}
+			table.resume(id, work, at);
 		}
 		if (next != null) {
 			table.schedule(id, work, at);

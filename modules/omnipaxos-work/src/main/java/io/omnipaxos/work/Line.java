@@ -12,6 +12,12 @@ import static io.omnipaxos.node.internal.release.Release.V0_1_0;
  */
 record Line(Kind kind, String owner) {
 
+	/**
+	 * A timer fires a little late. Its work must still be ahead of the rows for that
+	 * time.
+	 */
+	private static final long TIMER_LAG_MILLIS = 5000;
+
 	static Line of(WorkTable table, String id, Work work) {
 		if (work.position != null) {
 			return new Line(Kind.BACKLOG, Backlog.nameOf(work));
@@ -26,7 +32,7 @@ record Line(Kind kind, String owner) {
 			return work.position;
 		}
 		if (table.isQueued(id, work)) {
-			return work.queuedSince;
+			return work.queuedSince - TIMER_LAG_MILLIS;
 		}
 		// The key calls the next one by its id.
 		return work.waitsForKey() ? Step.NEVER : work.due();

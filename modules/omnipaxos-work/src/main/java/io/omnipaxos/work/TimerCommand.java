@@ -34,9 +34,7 @@ sealed interface TimerCommand<R extends @Nullable Object> extends WorkCommand<R>
 				// Steps that failed together are run again together.
 				work.steps.replaceAll((name, other) -> (other.phase() == Phase.WAITING && other.end() <= now)
 						? other.due(now) : other);
-				table.put(work, this.name, step.due(now));
-				table.schedule(this.id, work, at);
-				table.resume(this.id, work, step.end(), at);
+				table.wake(this.id, work, this.name, step.due(now), at);
 			}
 			return null;
 		}

@@ -556,14 +556,6 @@ final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		}
 	}
 
-	/** The same for a timer, which may have been due long before the work got it. */
-	void resume(String id, Work work, long due, Applied at) {
-		if (this.queues != null && work.queuedSince == 0 && work.worker == Work.NONE && work.state != State.FAILED) {
-			work.queuedSince = Math.min(due, at.time().toEpochMilli());
-		}
-		resume(id, work, at);
-	}
-
 	/** Has a work begin again, behind those that wait for its limits. */
 	void restart(String id, Work work, String argument, Applied at) {
 		work.children().forEach((child) -> Children.cancel(this, child, at));

@@ -377,8 +377,10 @@ final class Twins {
 				// The other timers of a queued or cancelled row only fire when it
 				// returns.
 				boolean known = !work.cancelling && own.status(id).state() != State.RUNNING;
-				seen.put(id, List.of(own.status(id).state(), work.cancelling, work.children().toString(),
-						known ? String.valueOf(own.status(id).reason()) : "", own.table().incidents().of(id)));
+				seen.put(id,
+						List.of(own.status(id).state(), work.cancelling, work.children().toString(),
+								Optional.ofNullable(work.steps.get("go")).filter(Step::isDone).isPresent(),
+								known ? String.valueOf(own.status(id).reason()) : "", own.table().incidents().of(id)));
 			});
 			seen.put("counts", new TreeMap<>(reports.count()));
 			new Queues(reports).rows(METHODS)
