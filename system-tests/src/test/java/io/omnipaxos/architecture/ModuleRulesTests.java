@@ -252,11 +252,13 @@ class ModuleRulesTests {
 			.check(core());
 	}
 
+	/** A storage may name a directory, which the core does not open. */
 	@Test
 	void coreDoesNoInputOrOutput() {
 		noClasses()
 			.should(dependOnClassesThat(resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..",
-					"java.sql..", "java.util.logging..")))
+					"java.sql..", "java.util.logging..")
+				.and(not(named("java.nio.file", "Path")))))
 			.orShould(dependOnClassesThat(
 					named("java.io", "File", "FileInputStream", "FileOutputStream", "PrintStream", "RandomAccessFile")))
 			.check(core());

@@ -9,7 +9,6 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 
 import io.github.bucket4j.TimeMeter;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
@@ -19,6 +18,7 @@ import io.github.bucket4j.distributed.remote.Request;
 import io.omnipaxos.bucket4j.BucketTable.Remove;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 
 /** Bucket4j's way to the buckets in the replicated state. Thread-safe. */
 final class ClusterProxyManager extends AbstractProxyManager<String> {
@@ -28,8 +28,7 @@ final class ClusterProxyManager extends AbstractProxyManager<String> {
 	private static final int ID_BYTES = 18;
 
 	/** Runs the callbacks of the application, which may block. Idle threads end. */
-	private static final Executor CALLBACKS = Executors
-		.newCachedThreadPool((task) -> DaemonThread.of(task, "omnipaxos-buckets"));
+	private static final Executor CALLBACKS = Pools.elastic(DaemonThread.named("omnipaxos-buckets"));
 
 	private final Replicated<BucketTable> table;
 

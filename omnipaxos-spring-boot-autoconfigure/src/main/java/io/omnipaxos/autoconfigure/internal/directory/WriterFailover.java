@@ -1,7 +1,6 @@
 package io.omnipaxos.autoconfigure.internal.directory;
 
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +12,7 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.wire.Repetitions;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +36,7 @@ final class WriterFailover implements AutoCloseable {
 
 	private final Consumer<StorageFactory> storageCheck;
 
-	private final ScheduledExecutorService thread = Executors
-		.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-failover"));
+	private final ScheduledExecutorService thread = Pools.timer(DaemonThread.named("omnipaxos-failover"));
 
 	private final Repetitions repetitions = new Repetitions();
 

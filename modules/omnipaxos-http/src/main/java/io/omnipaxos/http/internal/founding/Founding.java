@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,6 +31,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.wire.Repetitions;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,8 +146,7 @@ public final class Founding {
 	 */
 	public synchronized CompletableFuture<Void> begin() {
 		if (this.thread == null) {
-			ScheduledExecutorService begun = Executors
-				.newSingleThreadScheduledExecutor((task) -> DaemonThread.of(task, "omnipaxos-founding"));
+			ScheduledExecutorService begun = Pools.timer(DaemonThread.named("omnipaxos-founding"));
 			begun.scheduleWithFixedDelay(this::look, 0, PERIOD.toMillis(), TimeUnit.MILLISECONDS);
 			this.thread = begun;
 		}
