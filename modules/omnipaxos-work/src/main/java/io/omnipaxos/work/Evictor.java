@@ -90,7 +90,7 @@ final class Evictor {
 		Batch ended = finished(works, shares, now);
 		Batch open = new Batch();
 		Map<String, Long> takenBack = new TreeMap<>();
-		for (Member member : (works.footprint.ofOpen() > shares.budget()) ? new Lines(works, shares, now, 0).surplus()
+		for (Member member : shares.mayBeExceeded(works) ? new Lines(works, shares, now, 0).surplus()
 				: List.<Member>of()) {
 			String id = member.id();
 			if (member.stage() == Lines.Stage.QUEUE) {

@@ -15,8 +15,8 @@ import static io.omnipaxos.node.internal.release.Release.V0_1_0;
 
 /**
  * What each {@link Line} has in the heap at one moment, and so what leaves and enters it.
- * The lines share a budget. While they exceed it, each one loses what lies beyond its
- * share, and it gets rows back while it has less than half a share ahead of them.
+ * The lines share a budget. Each one loses what lies beyond its share, and it gets rows
+ * back while it has less than half a share ahead of them.
  */
 final class Lines {
 
@@ -145,9 +145,6 @@ final class Lines {
 	/** Returns the works that should leave: for each line, those needed last first. */
 	List<Member> surplus() {
 		List<Member> surplus = new ArrayList<>();
-		if (this.lines.values().stream().mapToLong(Lines::bytesOf).sum() <= this.budget) {
-			return surplus;
-		}
 		for (List<Member> members : this.lines.values()) {
 			members.sort(NEED.reversed());
 			long ahead = bytesOf(members);

@@ -1,6 +1,5 @@
 package io.omnipaxos.work;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,7 @@ final class Refiller {
 
 	private Optional<Plan> plan(WorkTable works, Shares shares, long now, Room room) {
 		Archive archive = works.archive;
-		boolean large = works.footprint.ofOpen() > shares.budget() / 2;
+		boolean large = shares.mayBeExceeded(works);
 		if (archive == null || (!large && archive.resting.isEmpty() && archive.backlogs.isEmpty())) {
 			return Optional.empty();
 		}

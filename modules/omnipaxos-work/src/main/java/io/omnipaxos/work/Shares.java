@@ -26,4 +26,9 @@ record Shares(long bytes, int works, Duration lookahead) {
 		return Math.min(2 * this.bytes, MAX_BUDGET);
 	}
 
+	/** Returns whether a line can exceed its share, which needs no look at the works. */
+	boolean mayBeExceeded(WorkTable table) {
+		return table.footprint.ofOpen() > budget() / 2;
+	}
+
 }

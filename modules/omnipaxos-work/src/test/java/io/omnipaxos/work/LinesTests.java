@@ -47,9 +47,9 @@ class LinesTests {
 	}
 
 	@Test
-	void nothingLeavesWithinTheBudget() {
+	void nothingLeavesWithinItsShare() {
 		raise();
-		IntStream.range(0, 9).forEach((i) -> fail("order", "failed " + i));
+		IntStream.range(0, 5).forEach((i) -> fail("order", "failed " + i));
 		assertThat(lines(0).surplus()).isEmpty();
 	}
 
