@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.internal.heap.Room;
@@ -60,6 +61,10 @@ final class Archiver {
 
 	private final Refiller refiller;
 
+	private final Supplier<Shares> shares;
+
+	private final Admission admission;
+
 	private final RareWarning warning = new RareWarning();
 
 	private final CompletableFuture<Void> stopping = new CompletableFuture<>();
@@ -85,23 +90,27 @@ final class Archiver {
 	/** The finished works that may lack a row. */
 	private List<String> unchecked = List.of();
 
-	private Archiver(Replicated<WorkTable> table, Setup setup, long worker) {
+	private Archiver(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission,
+			Supplier<Shares> shares, long worker) {
+		this.lookups = lookups;
+		this.admission = admission;
+		this.shares = shares;
 		this.table = table;
 		this.setup = setup;
-		this.lookups = setup.lookups();
 		this.worker = worker;
-		this.writer = new RowWriter(table, setup);
-		this.refiller = new Refiller(table, setup);
-		this.evictor = new Evictor(table, setup, this.refiller);
+		this.writer = new RowWriter(table, setup, lookups);
+		this.refiller = new Refiller(table, setup, lookups);
+		this.evictor = new Evictor(table, setup, lookups, this.refiller);
 	}
 
 	/** Starts one if the logs are in a database, and returns what stops it. */
-	static Runnable start(Replicated<WorkTable> table, Setup setup, long worker) {
+	static Runnable start(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission,
+			Supplier<Shares> shares, long worker) {
 		if (Participants.of(table.log()).workflows().isEmpty()) {
 			return () -> {
 			};
 		}
-		Archiver archiver = new Archiver(table, setup, worker);
+		Archiver archiver = new Archiver(table, setup, lookups, admission, shares, worker);
 		setup.threads.startUrgent(archiver::run);
 		return archiver::stop;
 	}
@@ -170,10 +179,9 @@ final class Archiver {
 
 	/** An archive costs each start a query, so it waits until it matters. */
 	private boolean isNeeded(WorkTable works) {
-		return works.retention != null || works.heapBytes() > 3 * this.setup.shares().bytes()
+		return works.retention != null || works.heapBytes() > 3 * this.shares.get().bytes()
 				|| works.finished.areHalfOfLimits() || works.percentOfLimits() >= Levels.HALF
-				|| (works.heapBytes() > this.setup.shares().bytes()
-						&& !this.setup.room().admission().isBelow(Levels.HALF));
+				|| (works.heapBytes() > this.shares.get().bytes() && !this.admission.isBelow(Levels.HALF));
 	}
 
 	/** An empty table must not replace one that had works. */
@@ -214,7 +222,7 @@ final class Archiver {
 		}
 		Participants.of(this.table.log()).tableBlocked(System.nanoTime() - this.writtenAt > BLOCKED.toNanos());
 		boolean busy = view.oldest() && view.archived() && this.objection == null
-				&& attempt(() -> this.refiller.run(this.setup.shares()));
+				&& attempt(() -> this.refiller.run(this.shares.get()));
 		return this.writing.getNow(false) || busy;
 	}
 
@@ -236,11 +244,11 @@ final class Archiver {
 			logger.info("From now on, workflows that have ended or wait for long leave the heap for the table {}",
 					WorkflowTable.NAME);
 			// Other nodes notice it meanwhile, and so keep their starts in order.
-			this.evictAt = System.nanoTime() + this.setup.shares().lookahead().toNanos() / 20;
+			this.evictAt = System.nanoTime() + this.shares.get().lookahead().toNanos() / 20;
 			return true;
 		}
 		if (view.archived()) {
-			busy |= System.nanoTime() - this.evictAt < 0 || this.evictor.run(this.setup.shares());
+			busy |= System.nanoTime() - this.evictAt < 0 || this.evictor.run(this.shares.get());
 		}
 		else {
 			busy |= completeHistory();

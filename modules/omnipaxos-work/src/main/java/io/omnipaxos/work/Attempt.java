@@ -198,7 +198,7 @@ final class Attempt {
 	private static Runnable awaitConnection(Journal journal, Branch current, Claimant claimant, Class<?> code,
 			boolean transactional) {
 		Setup setup = journal.host.setup();
-		PoolShare pool = setup.pool;
+		PoolShare pool = journal.host.runs().pool;
 		Runnable share = (pool != null) ? pool.await(journal, current, claimant, code, transactional) : () -> {
 		};
 		if (!transactional) {
@@ -395,7 +395,7 @@ final class Attempt {
 		this.journal.attempts.add(this);
 		try {
 			Duration timeout = this.options.timeout();
-			CompletableFuture<?> previous = this.setup.lingering.get(this.key);
+			CompletableFuture<?> previous = this.journal.host.runs().lingering.get(this.key);
 			if (previous != null && !await(previous, Objects.requireNonNullElse(timeout, GRACE))) {
 				throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
 			}
@@ -426,7 +426,7 @@ final class Attempt {
 	/** A step that has outlived its timeout still has its connection. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void releaseAfterCode() {
-		CompletableFuture<?> lingering = this.abandoned ? this.setup.lingering.get(this.key) : null;
+		CompletableFuture<?> lingering = this.abandoned ? this.journal.host.runs().lingering.get(this.key) : null;
 		if (lingering != null) {
 			lingering.whenComplete((json, failure) -> release());
 		}
@@ -455,8 +455,8 @@ final class Attempt {
 		}
 		TimeoutException late = new TimeoutException("The step has not ended within " + timeout);
 		late.setStackTrace(thread.getStackTrace());
-		this.setup.lingering.put(this.key, result);
-		result.whenComplete((json, failure) -> this.setup.lingering.remove(this.key, result));
+		this.journal.host.runs().lingering.put(this.key, result);
+		result.whenComplete((json, failure) -> this.journal.host.runs().lingering.remove(this.key, result));
 		this.abandoned = true;
 		boolean committing = this.transaction != null && !this.transaction.abandon();
 		thread.interrupt();
@@ -563,7 +563,7 @@ final class Attempt {
 		if (last || !Pauses.isPoll(failure.reason())) {
 			logger
 				.atLevel(last ? Level.WARN
-						: this.setup.retryWarnings.next(this.journal.work.method(), System.nanoTime()))
+						: this.journal.host.runs().retryWarnings.next(this.journal.work.method(), System.nanoTime()))
 				.setCause(isNew(failure) ? thrown : null)
 				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
 						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));

@@ -26,13 +26,13 @@ final class AwaitedTypes {
 	/** Names may contain elements. */
 	private static final int MAX_NAMES = 10_000;
 
-	private final Setup setup;
+	private final Runs runs;
 
 	/** By the names of the method and the answer. */
 	private final Map<List<String>, Type> known = new ConcurrentHashMap<>();
 
-	AwaitedTypes(Setup setup) {
-		this.setup = setup;
+	AwaitedTypes(Runs runs) {
+		this.runs = runs;
 	}
 
 	void remember(String method, String name, Type type) {
@@ -50,7 +50,7 @@ final class AwaitedTypes {
 	 */
 	CompletableFuture<Boolean> fits(String method, String name, String json, boolean waiting,
 			Supplier<CompletableFuture<Snapshot>> work) {
-		BeanMethod own = this.setup.methods.get(method);
+		BeanMethod own = this.runs.setup.methods.get(method);
 		Type usual = this.known.get(List.of(method, name));
 		if (own == null || (usual != null && problem(usual, json) == null)) {
 			return CompletableFuture.completedFuture(true);
@@ -59,7 +59,7 @@ final class AwaitedTypes {
 		if (usual == null && !waiting && declared == null) {
 			return CompletableFuture.completedFuture(true);
 		}
-		return work.get().thenCompose((stored) -> Replay.of(this.setup, stored, own).thenApply((replay) -> {
+		return work.get().thenCompose((stored) -> Replay.of(this.runs, stored, own).thenApply((replay) -> {
 			Type type = replay.type(name);
 			String problem = (type != null) ? problem(type, json) : declared;
 			if (problem != null) {
@@ -74,13 +74,13 @@ final class AwaitedTypes {
 	 * Returns a future of whether a work can read a value, but not the one that it has.
 	 */
 	CompletableFuture<Boolean> isBetter(Snapshot work, String name, String json) {
-		BeanMethod own = this.setup.methods.get(work.method());
+		BeanMethod own = this.runs.setup.methods.get(work.method());
 		Step step = work.steps().get(name);
 		String stored = (step != null) ? step.text() : null;
 		if (own == null || stored == null) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return Replay.of(this.setup, work, own).thenApply((replay) -> {
+		return Replay.of(this.runs, work, own).thenApply((replay) -> {
 			Type type = replay.type(name);
 			return type != null && problem(type, stored) != null && problem(type, json) == null;
 		});
@@ -94,7 +94,7 @@ final class AwaitedTypes {
 
 	private @Nullable String problem(Type type, String json) {
 		try {
-			this.setup.values.read(type, json);
+			this.runs.setup.values.read(type, json);
 			return null;
 		}
 		catch (IllegalArgumentException ex) {

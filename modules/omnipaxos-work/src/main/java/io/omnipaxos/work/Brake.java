@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.omnipaxos.node.state.Replicated;
 
@@ -27,19 +28,28 @@ final class Brake {
 
 	private final Setup setup;
 
+	private final Supplier<Shares> shares;
+
+	private final Admission admission;
+
+	private final Lookups lookups;
+
 	/** The writer's count of turns at which callers began to wait. */
 	private long turns = NONE;
 
 	private long since;
 
-	Brake(Replicated<WorkTable> table, Setup setup) {
+	Brake(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission, Supplier<Shares> shares) {
+		this.lookups = lookups;
+		this.admission = admission;
+		this.shares = shares;
 		this.table = table;
 		this.setup = setup;
 	}
 
 	/** Returns whether {@link #pass} may have to wait, without asking the state. */
 	boolean mayHold() {
-		return this.setup.lookups().hasTable && !this.setup.room().admission().isBelow(Levels.HALF);
+		return this.lookups.hasTable && !this.admission.isBelow(Levels.HALF);
 	}
 
 	/** Returns a future that completes when the caller may add to the heap. */
@@ -83,7 +93,7 @@ final class Brake {
 		Archive archive = works.archive;
 		long left = (archive != null) ? archive.bytesLeft : 0;
 		long reported = (archive != null) ? archive.turnsOfWriter : 0;
-		if (works.heapBytes() - left <= this.setup.shares().bytes()) {
+		if (works.heapBytes() - left <= this.shares.get().bytes()) {
 			this.turns = NONE;
 			return false;
 		}

@@ -41,10 +41,11 @@ final class BulkChange {
 	 * Creates one.
 	 * @param change tells whether it has changed a work
 	 */
-	BulkChange(Calls calls, Setup setup, @Nullable String cause, Function<String, CompletableFuture<Boolean>> change) {
+	BulkChange(Calls calls, Setup setup, Lookups lookups, @Nullable String cause,
+			Function<String, CompletableFuture<Boolean>> change) {
+		this.lookups = lookups;
 		this.calls = calls;
-		this.listings = new Listings(calls, setup);
-		this.lookups = setup.lookups();
+		this.listings = new Listings(calls, setup, lookups);
 		this.cause = cause;
 		this.change = change;
 	}

@@ -22,6 +22,8 @@ final class BulkStart {
 
 	private final Queue<List<Start>> portions;
 
+	private final Admission admission;
+
 	private final int level = Levels.ofCaller(Levels.START);
 
 	private final StartOrder order = new StartOrder();
@@ -30,7 +32,8 @@ final class BulkStart {
 
 	private final CompletableFuture<List<String>> result = new CompletableFuture<>();
 
-	BulkStart(Starts starts, Setup setup, List<List<Start>> portions) {
+	BulkStart(Starts starts, Setup setup, Admission admission, List<List<Start>> portions) {
+		this.admission = admission;
 		this.starts = starts;
 		this.setup = setup;
 		this.portions = new ArrayDeque<>(portions);
@@ -61,14 +64,13 @@ final class BulkStart {
 	}
 
 	private CompletableFuture<?> send(List<Start> portion) {
-		Admission admission = this.setup.room().admission();
-		if (!admission.isBelow(this.level)) {
-			throw admission.refusalOfStart(portion.get(0).id());
+		if (!this.admission.isBelow(this.level)) {
+			throw this.admission.refusalOfStart(portion.get(0).id());
 		}
 		List<CompletableFuture<Boolean>> answers = this.starts
 			.together(() -> portion.stream().map((start) -> this.starts.submitUnused(start, this.order)).toList());
 		CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
-		return admission.count(portion.stream().mapToLong((start) -> Footprint.ofNew(start.argument())).sum(), all)
+		return this.admission.count(portion.stream().mapToLong((start) -> Footprint.ofNew(start.argument())).sum(), all)
 			.whenComplete((nothing, failure) -> {
 				for (int i = 0; i < portion.size() && !answers.get(i).isCompletedExceptionally(); i++) {
 					this.started.add(portion.get(i).id());

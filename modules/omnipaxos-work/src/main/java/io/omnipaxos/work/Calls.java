@@ -25,10 +25,13 @@ final class Calls {
 
 	private final Setup setup;
 
+	private final Lookups lookups;
+
 	/** Completes after all changes of a work that are in progress, by its id. */
 	private final Map<String, CompletableFuture<?>> last = new ConcurrentHashMap<>();
 
-	Calls(Replicated<WorkTable> table, Setup setup) {
+	Calls(Replicated<WorkTable> table, Setup setup, Lookups lookups) {
+		this.lookups = lookups;
 		this.table = table;
 		this.setup = setup;
 	}
@@ -88,8 +91,7 @@ final class Calls {
 	private <R extends @Nullable Object> Supplier<CompletableFuture<R>> answer(Reports reports, String id,
 			Function<Reports, R> query) {
 		if (reports.needsRow(id)) {
-			return () -> this.setup.lookups()
-				.row(id)
+			return () -> this.lookups.row(id)
 				.thenApply((row) -> row.map(StoredWork::read))
 				.thenCompose((row) -> readLocal((real) -> query.apply(RowReports.on(real, row.orElse(null)))));
 		}
@@ -110,10 +112,10 @@ final class Calls {
 
 	/** Gives the history what the row of a work has, unless that is of another work. */
 	private CompletableFuture<Boolean> recall(String id, boolean needed) {
-		if (!needed || !this.setup.lookups().hasTable) {
+		if (!needed || !this.lookups.hasTable) {
 			return CompletableFuture.completedFuture(false);
 		}
-		return this.setup.lookups().slow.call((rows) -> rows.rows(List.of(id)))
+		return this.lookups.slow.call((rows) -> rows.rows(List.of(id)))
 			.thenApply((rows) -> rows.stream().map(StoredWork::read).toList())
 			.thenCompose((stored) -> readLocal((reports) -> {
 				stored.stream()

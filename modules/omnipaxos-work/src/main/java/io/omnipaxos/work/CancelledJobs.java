@@ -35,9 +35,11 @@ final class CancelledJobs {
 
 	private final Setup setup;
 
+	private final Runs runs;
+
 	private final long worker;
 
-	private final RunThreads runs;
+	private final RunThreads threads;
 
 	private final Consumer<Ticket> runner;
 
@@ -51,11 +53,12 @@ final class CancelledJobs {
 
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	CancelledJobs(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs, Consumer<Ticket> runner) {
+	CancelledJobs(Replicated<WorkTable> table, Runs runs, long worker, RunThreads threads, Consumer<Ticket> runner) {
 		this.table = table;
-		this.setup = setup;
-		this.worker = worker;
 		this.runs = runs;
+		this.setup = runs.setup;
+		this.worker = worker;
+		this.threads = threads;
 		this.runner = runner;
 	}
 
@@ -110,7 +113,7 @@ final class CancelledJobs {
 		for (Cancelled job : jobs) {
 			long deadline = this.deadlines.getOrDefault(job.ticket(), now + GRACE.toMillis());
 			next.put(job.ticket(), deadline);
-			Journal run = this.setup.runs.get(job.ticket().id());
+			Journal run = this.runs.inProgress.get(job.ticket().id());
 			if (run != null) {
 				endRunning(job, run, now - deadline);
 			}
@@ -145,9 +148,9 @@ final class CancelledJobs {
 	private void giveUp(Ticket ticket, Journal run) {
 		run.attempts.forEach(Attempt::giveUp);
 		run.host.tell(new RunCommand.Pause(ticket.id(), run.turn, true, true));
-		this.setup.runs.remove(ticket.id(), run);
+		this.runs.inProgress.remove(ticket.id(), run);
 		if (run.turn == ticket.turn()) {
-			this.runs.finish(ticket);
+			this.threads.finish(ticket);
 		}
 	}
 
@@ -160,8 +163,8 @@ final class CancelledJobs {
 		if (!begin(ticket)) {
 			return;
 		}
-		if (this.runs.withdraw(ticket)) {
-			this.runs.end(ticket, null);
+		if (this.threads.withdraw(ticket)) {
+			this.threads.end(ticket, null);
 		}
 		else if (!late) {
 			this.ending.remove(ticket);

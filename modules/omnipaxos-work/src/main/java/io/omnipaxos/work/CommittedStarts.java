@@ -35,6 +35,8 @@ final class CommittedStarts {
 
 	private final Calls calls;
 
+	private final Admission admission;
+
 	/** Whether they have rows, so that those that fail are repeated. */
 	private final boolean stored;
 
@@ -46,7 +48,9 @@ final class CommittedStarts {
 
 	private int withKeys;
 
-	CommittedStarts(DefaultDurableWork work, Starts starts, Setup setup, Calls calls, boolean stored) {
+	CommittedStarts(DefaultDurableWork work, Starts starts, Setup setup, Admission admission, Calls calls,
+			boolean stored) {
+		this.admission = admission;
 		this.work = work;
 		this.starts = starts;
 		this.setup = setup;
@@ -104,7 +108,7 @@ final class CommittedStarts {
 		while (!this.rest.isEmpty() && hasRoom && sent.size() < most && characters < Portions.BYTES) {
 			Pending pending = this.rest.remove();
 			characters += pending.start().argument().length();
-			hasRoom = !this.stored || this.setup.room().admission().isBelow(this.level);
+			hasRoom = !this.stored || this.admission.isBelow(this.level);
 			sent.add(send(pending.start(), hasRoom).handle((isNew, failure) -> (failure == null)
 					? pending.passed().complete(null) : pending.passed().completeExceptionally(failure)));
 		}
@@ -112,13 +116,13 @@ final class CommittedStarts {
 	}
 
 	private CompletableFuture<Boolean> send(Start start, boolean hasRoom) {
-		if (this.setup.endedJobs.contains(start.id())) {
+		if (this.work.results().endedJobs.contains(start.id())) {
 			return CompletableFuture.completedFuture(false);
 		}
 		StartOrder among = this.stored ? this.order : new StartOrder();
 		return among.send(() -> CompletableFuture.completedFuture(start)
 			.thenCompose((same) -> hasRoom ? this.work.submit(start, among)
-					: this.work.repeat(start, this.setup.room().admission()::delayOfStart))
+					: this.work.repeat(start, this.admission::delayOfStart))
 			.exceptionallyCompose((failure) -> afterFailure(start, failure)));
 	}
 

@@ -42,11 +42,24 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	private final Results results;
 
-	DefaultDurableWork(Replicated<WorkTable> table, Setup setup) {
+	private final Map<String, Timetable> timetables;
+
+	private final Runs runs;
+
+	private final Admission admission;
+
+	private final Lookups lookups;
+
+	DefaultDurableWork(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission, Runs runs,
+			Map<String, Timetable> timetables) {
+		this.lookups = lookups;
+		this.admission = admission;
+		this.runs = runs;
+		this.timetables = timetables;
 		this.table = table;
 		this.setup = setup;
-		this.starts = new Starts(table, setup);
-		this.calls = new Calls(table, setup);
+		this.starts = new Starts(table, setup, lookups, admission);
+		this.calls = new Calls(table, setup, lookups);
 		this.results = new Results(setup, this.calls);
 	}
 
@@ -142,7 +155,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 			portions.forEach((portion) -> deferAll(transactions, portion));
 			return CompletableFuture.completedFuture(all.stream().map(Start::id).toList());
 		}
-		CompletableFuture<List<String>> ids = new BulkStart(this.starts, this.setup, portions).submit();
+		CompletableFuture<List<String>> ids = new BulkStart(this.starts, this.setup, this.admission, portions).submit();
 		this.starts.flushIfInStep();
 		return ids;
 	}
@@ -165,8 +178,8 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	private void deferAll(WorkTransactions transactions, List<Start> portion) {
-		if (!admission().isBelow(Levels.ofCaller(Levels.START))) {
-			throw admission().refusalOfStart(portion.get(0).id());
+		if (!this.admission.isBelow(Levels.ofCaller(Levels.START))) {
+			throw this.admission.refusalOfStart(portion.get(0).id());
 		}
 		long seen = this.starts.evictions();
 		List<String> ids = portion.stream().map(Start::id).toList();
@@ -179,9 +192,9 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	/** The result does not wait for the commit, because the caller may wait for it. */
 	private CompletableFuture<Boolean> defer(WorkTransactions transactions, Start start, boolean unused) {
 		this.setup.checkSize(start);
-		if (!admission().isBelow(Levels.ofCaller(Levels.START)) && !isKnownHere(start.id())) {
+		if (!this.admission.isBelow(Levels.ofCaller(Levels.START)) && !isKnownHere(start.id())) {
 			// A failed future would let the transaction commit without its workflow.
-			throw admission().refusalOfStart(start.id());
+			throw this.admission.refusalOfStart(start.id());
 		}
 		long seen = this.starts.evictions();
 		transactions.defer(start.text(), (passed) -> {
@@ -208,7 +221,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void reserve(String start, CompletableFuture<?> until) {
-		admission().count(start, until);
+		this.admission.count(start, until);
 	}
 
 	@Override
@@ -230,19 +243,19 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public List<CompletableFuture<Void>> startReserved(List<String> texts) {
-		return new CommittedStarts(this, this.starts, this.setup, this.calls, false).submit(texts);
+		return new CommittedStarts(this, this.starts, this.setup, this.admission, this.calls, false).submit(texts);
 	}
 
 	@Override
 	public List<CompletableFuture<Void>> startStored(List<String> texts) {
-		return new CommittedStarts(this, this.starts, this.setup, this.calls, true).submit(texts);
+		return new CommittedStarts(this, this.starts, this.setup, this.admission, this.calls, true).submit(texts);
 	}
 
 	@Override
 	public CompletableFuture<List<String>> mayRepeatSteps(List<String> ids) {
 		// A work that this node does not know yet must not count as one that has ended.
 		return this.calls.read((reports) -> true)
-			.thenCompose((current) -> new Listings(this.calls, this.setup).each(ids,
+			.thenCompose((current) -> new Listings(this.calls, this.setup, this.lookups).each(ids,
 					(reports, id) -> Optional.of(id).filter(reports::mayRepeatSteps)));
 	}
 
@@ -252,15 +265,15 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	private CompletableFuture<Boolean> admit(Start start, boolean unused) {
-		if (!admission().isBelow(Levels.ofCaller(Levels.START))) {
-			return this.calls.after(start.id(), () -> repeat(start, admission()::refusalOfStart));
+		if (!this.admission.isBelow(Levels.ofCaller(Levels.START))) {
+			return this.calls.after(start.id(), () -> repeat(start, this.admission::refusalOfStart));
 		}
 		if (this.calls.isChanging(start.id())) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
 			return this.calls.change(start.id(), () -> submit(start, new StartOrder()));
 		}
-		return unused ? admission().count(start.argument(), this.starts.submitUnused(start, new StartOrder()))
+		return unused ? this.admission.count(start.argument(), this.starts.submitUnused(start, new StartOrder()))
 				: submit(start, new StartOrder());
 	}
 
@@ -273,11 +286,8 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	private Deliveries deliveries() {
-		return new Deliveries(this.table, this.setup, this.calls, Levels.ofCaller(Levels.EARLY_VALUE));
-	}
-
-	private Admission admission() {
-		return this.setup.room().admission();
+		return new Deliveries(this.table, this.setup, this.lookups, this.admission, this.runs, this.calls,
+				Levels.ofCaller(Levels.EARLY_VALUE));
 	}
 
 	CompletableFuture<Boolean> submit(Start start, StartOrder order) {
@@ -289,7 +299,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 							? this.table.submit(new Expire(id)).thenCompose((gone) -> this.starts.submit(start, order))
 							: first));
 		this.calls.add(id, started);
-		return admission().count(start.argument(), started);
+		return this.admission.count(start.argument(), started);
 	}
 
 	/** If that can't be read, the caller gets the result of its command. */
@@ -307,7 +317,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 	}
 
 	private <R extends @Nullable Object> CompletableFuture<R> change(String id, Supplier<CompletableFuture<R>> change) {
-		return this.calls.forCaller(this.calls.change(id, () -> this.setup.lookups().whileLoaded(id, change)));
+		return this.calls.forCaller(this.calls.change(id, () -> this.lookups.whileLoaded(id, change)));
 	}
 
 	@Override
@@ -363,21 +373,21 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public Inspector inspection() {
-		return new Inspector(this, this.calls, this.setup);
+		return new Inspector(this, this.calls, this.setup, this.lookups, this.runs, this.timetables);
 	}
 
 	@Override
 	public CompletableFuture<Void> cancel(String id) {
-		Lookups lookups = this.setup.lookups();
 		return this.calls.forCaller(this.calls.change(id,
-				() -> lookups.loadToCancel(id)
-					.thenCompose((loaded) -> lookups.whileLoaded(id, () -> this.table.submit(new Cancel(id))))
-					.thenRun(() -> Optional.ofNullable(this.setup.runs.get(id)).ifPresent(Journal::cancel))));
+				() -> this.lookups.loadToCancel(id)
+					.thenCompose((loaded) -> this.lookups.whileLoaded(id, () -> this.table.submit(new Cancel(id))))
+					.thenRun(() -> Optional.ofNullable(this.runs.inProgress.get(id)).ifPresent(Journal::cancel))));
 	}
 
 	@Override
 	public CompletableFuture<Void> erase(String id) {
-		return this.calls.forCaller(new Eraser(this.table, this.setup, this.calls, this.results).erase(id));
+		return this.calls
+			.forCaller(new Eraser(this.table, this.setup, this.lookups, this.calls, this.results).erase(id));
 	}
 
 	@Override
@@ -405,11 +415,11 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public CompletableFuture<String> runNow(String method) {
-		Timetable timetable = this.setup.timetables.get(method);
+		Timetable timetable = this.timetables.get(method);
 		if (timetable == null) {
 			return CompletableFuture.failedFuture(
 					new WorkRefusedException("The method '%s' has no schedule, or it is turned off. These have one: %s"
-						.formatted(ForeignText.of(method), new TreeSet<>(this.setup.timetables.keySet()))));
+						.formatted(ForeignText.of(method), new TreeSet<>(this.timetables.keySet()))));
 		}
 		Instant now = Instant.ofEpochMilli(this.setup.clock.millis());
 		String id = timetable.idOf(now);
@@ -430,7 +440,7 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 
 	@Override
 	public CompletableFuture<List<WorkStatus>> list(State state, int most) {
-		return this.calls.forCaller(new Listings(this.calls, this.setup).list(state, most));
+		return this.calls.forCaller(new Listings(this.calls, this.setup, this.lookups).list(state, most));
 	}
 
 	@Override
@@ -438,8 +448,8 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		if (most < 1) {
 			throw new IllegalArgumentException("A page has at least one workflow, and not " + most);
 		}
-		return this.calls
-			.forCaller(new Listings(this.calls, this.setup).page(filter, Objects.requireNonNullElse(after, ""), most));
+		return this.calls.forCaller(new Listings(this.calls, this.setup, this.lookups).page(filter,
+				Objects.requireNonNullElse(after, ""), most));
 	}
 
 	@Override

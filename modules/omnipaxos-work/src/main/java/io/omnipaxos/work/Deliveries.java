@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param level the one of the {@link Levels} up to which the caller may add values
  */
-record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int level) {
+record Deliveries(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission, Runs runs,
+		Calls calls, int level) {
 
 	private static final String OTHER_KIND = "The workflow '%s' waits for '%s' with steps.%s. Pass it with %s";
 
@@ -75,7 +76,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int lev
 			.readLocal((reports) -> reports.find(id)
 				.filter((work) -> work.wasUnreadable(name) && !work.cancelling)
 				.map((work) -> Snapshot.of(id, work)))
-			.thenComposeAsync((work) -> work.isPresent() ? this.setup.types.isBetter(work.get(), name, json)
+			.thenComposeAsync((work) -> work.isPresent() ? this.runs.types.isBetter(work.get(), name, json)
 					: CompletableFuture.completedFuture(false), this.setup.threads.callbacks());
 	}
 
@@ -92,7 +93,7 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int lev
 			}
 			Boolean verdict = verdict(work, name, json, reports.now());
 			if (verdict == null && !work.hasEnded()) {
-				admission().checkValue(id, json, step != null, this.level);
+				this.admission.checkValue(id, json, step != null, this.level);
 			}
 			return new Target(id, work.roundKey(), work.method, step != null, verdict);
 		})
@@ -120,9 +121,9 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int lev
 	 * another id, and a repetition takes the same way.
 	 */
 	private CompletableFuture<Boolean> submitOnce(String id, String request, UserCommand<Boolean> command, int misses) {
-		return this.setup.lookups()
-			.orAfterLoad(id, this.table.submit((misses == 0) ? request : request + "/" + misses, command),
-					() -> submitOnce(id, request, command, misses + 1));
+		return this.lookups.orAfterLoad(id,
+				this.table.submit((misses == 0) ? request : request + "/" + misses, command),
+				() -> submitOnce(id, request, command, misses + 1));
 	}
 
 	private static boolean hasMessages(Work work, String name) {
@@ -155,9 +156,9 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int lev
 				throw new WorkRefusedException(OTHER_KIND.formatted(id, name, "await", "answer"));
 			}
 			Target target = new Target(id, work.key, work.method, hasMessages(work, name), null);
-			if (!admission().isBelow(this.level) && !work.hasEnded() && !work.cancelling
+			if (!this.admission.isBelow(this.level) && !work.hasEnded() && !work.cancelling
 					&& !work.hasGotMessage(target.requestId("message", name, messageId))) {
-				admission().checkValue(id, json, awaitsMessage(work, name), this.level);
+				this.admission.checkValue(id, json, awaitsMessage(work, name), this.level);
 			}
 			return target;
 		}).thenComposeAsync((target) -> deliver(target, name, json, () -> {
@@ -171,21 +172,17 @@ record Deliveries(Replicated<WorkTable> table, Setup setup, Calls calls, int lev
 			.anyMatch((step) -> step.getValue().kind() == Kind.MESSAGE && Names.ofMessage(step.getKey()).equals(name));
 	}
 
-	private Admission admission() {
-		return this.setup.room().admission();
-	}
-
 	private CompletableFuture<Boolean> deliver(Target target, String name, String json,
 			Supplier<CompletableFuture<Boolean>> command) {
 		if (target.verdict() != null) {
 			return CompletableFuture.completedFuture(target.verdict());
 		}
-		return this.setup.types
+		return this.runs.types
 			.fits(target.method(), name, json, target.reached(),
 					() -> this.calls.readLocal(
 							(reports) -> Objects.requireNonNull(Snapshot.of(target.id(), reports.work(target.id())))))
-			.thenCompose(
-					(fits) -> fits ? admission().count(json, command.get()) : CompletableFuture.completedFuture(false));
+			.thenCompose((fits) -> fits ? this.admission.count(json, command.get())
+					: CompletableFuture.completedFuture(false));
 	}
 
 	/**

@@ -31,9 +31,6 @@ import io.omnipaxos.work.internal.FairQueue;
  */
 final class Dispatcher {
 
-	/** As many as Spring Boot runs for {@code @Async}, for which heaps are sized. */
-	static final int DEFAULT_CONCURRENCY = 8;
-
 	/** A method gets so many threads although slow steps of others have all the rest. */
 	private static final int RESERVE = 8;
 

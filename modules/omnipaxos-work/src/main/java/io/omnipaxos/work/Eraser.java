@@ -12,7 +12,7 @@ import io.omnipaxos.work.UserCommand.Erase;
 import org.jspecify.annotations.Nullable;
 
 /** Erases the values of a finished work and of its descendants. */
-record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results results) {
+record Eraser(Replicated<WorkTable> table, Setup setup, Lookups lookups, Calls calls, Results results) {
 
 	private static final int AT_ONCE = 100;
 
@@ -52,7 +52,7 @@ record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results res
 	}
 
 	private Listings listings() {
-		return new Listings(this.calls, this.setup);
+		return new Listings(this.calls, this.setup, this.lookups);
 	}
 
 	/**
@@ -84,16 +84,15 @@ record Eraser(Replicated<WorkTable> table, Setup setup, Calls calls, Results res
 	}
 
 	private CompletableFuture<List<String>> eraseAll(List<String> ids) {
-		Lookups lookups = this.setup.lookups();
 		return CompletableFuture
 			.allOf(ids.stream()
-				.map((id) -> lookups.whileLoaded(id, () -> this.table.submit(new Erase(id))))
+				.map((id) -> this.lookups.whileLoaded(id, () -> this.table.submit(new Erase(id))))
 				.toArray(CompletableFuture<?>[]::new))
 			.thenCompose((erased) -> this.table
 				.readLocal((works) -> RowWriter.copies(works, ids.iterator(), (id) -> works.work(id).erased)))
 			.thenApplyAsync((copies) -> {
-				if (lookups.hasTable) {
-					new RowWriter(this.table, this.setup).write(copies, Long.MAX_VALUE);
+				if (this.lookups.hasTable) {
+					new RowWriter(this.table, this.setup, this.lookups).write(copies, Long.MAX_VALUE);
 				}
 				return ids;
 			}, this.setup.threads.callbacks());

@@ -48,10 +48,10 @@ final class Evictor {
 
 	private boolean behind;
 
-	Evictor(Replicated<WorkTable> table, Setup setup, Refiller refiller) {
+	Evictor(Replicated<WorkTable> table, Setup setup, Lookups lookups, Refiller refiller) {
 		this.table = table;
 		this.setup = setup;
-		this.writer = new RowWriter(table, setup);
+		this.writer = new RowWriter(table, setup, lookups);
 		this.refiller = refiller;
 	}
 

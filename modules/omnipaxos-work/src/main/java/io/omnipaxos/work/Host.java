@@ -63,10 +63,14 @@ interface Host {
 
 	/** The method has come to an answer or a message. */
 	default void awaits(String method, String name, Type type) {
-		setup().types.remember(method, name, type);
+		runs().types.remember(method, name, type);
 	}
 
-	Setup setup();
+	Runs runs();
+
+	default Setup setup() {
+		return runs().setup;
+	}
 
 	/** Is told that the code of a step has returned, before that is stored. */
 	default void returned(Snapshot work) {

@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param work changes a single work
  */
-record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspection {
+record Inspector(DurableWork work, Calls calls, Setup setup, Lookups lookups, Runs runs,
+		Map<String, Timetable> timetables) implements Inspection {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inspector.class);
 
@@ -128,7 +129,7 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 	}
 
 	private Listings listings() {
-		return new Listings(this.calls, this.setup);
+		return new Listings(this.calls, this.setup, this.lookups);
 	}
 
 	private CompletableFuture<List<WorkRow>> rows(List<String> ids) {
@@ -173,7 +174,7 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 
 	@Override
 	public CompletableFuture<List<ScheduleRow>> schedules() {
-		Map<String, Timetable> timetables = new TreeMap<>(this.setup.timetables);
+		Map<String, Timetable> timetables = new TreeMap<>(this.timetables);
 		return this.calls.readLocal((reports) -> latestTurns(reports, timetables))
 			.thenCompose((ids) -> rowsById(List.copyOf(ids.values())).exceptionally((failure) -> {
 				// The console has to show the rest during an outage of the database.
@@ -222,7 +223,7 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 			.collect(Collectors.toMap((method) -> method,
 					(method) -> Stream.of(Outcome.values())
 						.collect(Collectors.toMap((outcome) -> outcome.name().toLowerCase(Locale.ROOT),
-								(outcome) -> this.setup.outcomes(method, outcome)))));
+								(outcome) -> this.runs.outcomes(method, outcome)))));
 	}
 
 	@Override
@@ -236,8 +237,7 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
 		}
 		return changeAll(filter, cause,
-				(id) -> this.setup.lookups()
-					.whileLoaded(id, () -> this.calls.readLocal((reports) -> reports.isGivenUp(id)))
+				(id) -> this.lookups.whileLoaded(id, () -> this.calls.readLocal((reports) -> reports.isGivenUp(id)))
 					.thenCompose((givenUp) -> givenUp ? CompletableFuture.completedFuture(false)
 							: this.work.retry(id).thenApply((done) -> true)));
 	}
@@ -266,7 +266,8 @@ record Inspector(DurableWork work, Calls calls, Setup setup) implements Inspecti
 			.read((reports) -> filters.stream().flatMap((one) -> candidates(reports, one, cause)).toList())
 			.thenCompose((ids) -> listings().each(ids, (reports, id) -> Optional.of(id)
 				.filter((same) -> !reports.table().work(id).hasEnded() && new Diagnosis(reports).hasCause(id, cause))))
-			.thenCompose((ids) -> new BulkChange(this.calls, this.setup, cause, change).run(ids, filters)));
+			.thenCompose(
+					(ids) -> new BulkChange(this.calls, this.setup, this.lookups, cause, change).run(ids, filters)));
 	}
 
 	/** Leaves out the works that are forgotten meanwhile. */

@@ -222,9 +222,9 @@ final class Journal {
 
 	/** Leaves the method if the heap has no room for another step. */
 	private void checkRoom(Branch current, String name) {
-		WorkRoom room = this.host.setup().room;
-		if (room != null) {
-			room.backpressure().check(this, current, this.names.kindOf(name));
+		Backpressure backpressure = this.host.runs().backpressure;
+		if (backpressure != null) {
+			backpressure.check(this, current, this.names.kindOf(name));
 		}
 	}
 

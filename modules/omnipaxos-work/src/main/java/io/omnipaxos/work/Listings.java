@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * that is in the heap may be out of date, so the heap always decides. It reads in parts,
  * because no command is applied while a query runs.
  */
-record Listings(Calls calls, Setup setup) {
+record Listings(Calls calls, Setup setup, Lookups lookups) {
 
 	/** Counting rows takes too long beyond this. */
 	private static final int MAX_COUNTED = 100_000;
@@ -77,7 +77,7 @@ record Listings(Calls calls, Setup setup) {
 	}
 
 	private <R> CompletableFuture<R> ask(Function<WorkflowTable, R> query) {
-		return this.setup.lookups().slow.call(query);
+		return this.lookups.slow.call(query);
 	}
 
 	/**

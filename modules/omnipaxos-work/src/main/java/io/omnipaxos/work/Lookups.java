@@ -49,12 +49,15 @@ final class Lookups {
 
 	private final Setup setup;
 
+	private final Admission admission;
+
 	private volatile Use use = Use.UNKNOWN;
 
-	Lookups(Replicated<WorkTable> table, Setup setup) {
+	Lookups(Replicated<WorkTable> table, Setup setup, Admission admission, Supplier<Shares> shares) {
+		this.admission = admission;
 		this.table = table;
 		this.setup = setup;
-		this.brake = new Brake(table, setup);
+		this.brake = new Brake(table, setup, this, admission, shares);
 		this.quick = new TableConnection("omnipaxos-work-lookups", table.log(), setup.threads.callbacks());
 		this.slow = new TableConnection("omnipaxos-work-table", table.log(), setup.threads.callbacks());
 	}
@@ -169,16 +172,16 @@ final class Lookups {
 	}
 
 	private CompletableFuture<Boolean> submit(long seen, WorkflowRow row, boolean needsRoom) {
-		Admission admission = this.setup.room().admission();
 		if (needsRoom && !row.head().line().equals(WorkflowRow.ENDED)) {
-			admission.checkReturn("The workflow '%s' stays in the database".formatted(ForeignText.of(row.head().id())));
+			this.admission
+				.checkReturn("The workflow '%s' stays in the database".formatted(ForeignText.of(row.head().id())));
 		}
 		return bring(seen, List.of(row), List.of());
 	}
 
 	/** Tries to load works with one query. Their rows have to fit into the heap. */
 	CompletableFuture<Boolean> loadAll(List<String> ids) {
-		this.setup.room().admission().checkReturn("Further workflows stay in the database");
+		this.admission.checkReturn("Further workflows stay in the database");
 		return this.table.readLocal((works) -> (works.archive != null) ? works.archive.evictions() : 0)
 			.thenCompose((seen) -> ask((rows) -> rows.rows(ids)).thenCompose((rows) -> bring(seen, rows, List.of())));
 	}
@@ -195,11 +198,8 @@ final class Lookups {
 		}
 		for (List<Columns> part : Portions.of(rows.stream().map(StoredWork::toLoad).toList(), Columns::bytes,
 				Math.min(Portions.BYTES, this.setup.roomOfEntry()))) {
-			loaded = andThen(loaded,
-					() -> this.setup.room()
-						.admission()
-						.count(part.stream().mapToLong(Columns::bytes).sum(),
-								this.table.submit(new Load(seen, part, List.of()))));
+			loaded = andThen(loaded, () -> this.admission.count(part.stream().mapToLong(Columns::bytes).sum(),
+					this.table.submit(new Load(seen, part, List.of()))));
 		}
 		return loaded;
 	}

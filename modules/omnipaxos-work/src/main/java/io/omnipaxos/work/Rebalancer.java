@@ -24,13 +24,13 @@ final class Rebalancer {
 
 	private final long worker;
 
-	private final RunThreads runs;
+	private final RunThreads threads;
 
-	Rebalancer(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs) {
+	Rebalancer(Replicated<WorkTable> table, Setup setup, long worker, RunThreads threads) {
 		this.table = table;
 		this.setup = setup;
 		this.worker = worker;
-		this.runs = runs;
+		this.threads = threads;
 	}
 
 	/** Permits are still taken for a while after the level has risen. */
@@ -42,7 +42,7 @@ final class Rebalancer {
 	}
 
 	private CompletableFuture<?> throttle() {
-		return this.table.readLocal((works) -> works.history().activity.permits.congested(works, this.runs::waiting))
+		return this.table.readLocal((works) -> works.history().activity.permits.congested(works, this.threads::waiting))
 			.thenCompose((methods) -> CompletableFuture.allOf(methods.stream()
 				.map((method) -> this.table.submit(new WorkerCommand.Throttle(method)))
 				.toArray(CompletableFuture<?>[]::new)));
@@ -50,13 +50,13 @@ final class Rebalancer {
 
 	/** Gives back works that wait for a thread while other nodes have free ones. */
 	private CompletableFuture<?> share() {
-		List<Ticket> queued = this.runs.queued(MAX_SHARED);
+		List<Ticket> queued = this.threads.queued(MAX_SHARED);
 		if (queued.isEmpty()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.table.readLocal((works) -> surplus(works, queued))
 			.thenCompose((surplus) -> CompletableFuture.allOf(surplus.stream()
-				.filter(this.runs::withdraw)
+				.filter(this.threads::withdraw)
 				.map(this::giveBack)
 				.toArray(CompletableFuture<?>[]::new)));
 	}
@@ -65,7 +65,7 @@ final class Rebalancer {
 		Command<WorkTable, ?> again = new Pause(run.id(), run.turn(), true, true);
 		return CompletableFuture.completedFuture(again)
 			.thenCompose(this.table::submit)
-			.whenComplete((next, failure) -> this.runs.end(run, failure));
+			.whenComplete((next, failure) -> this.threads.end(run, failure));
 	}
 
 	private List<Ticket> surplus(WorkTable works, List<Ticket> queued) {

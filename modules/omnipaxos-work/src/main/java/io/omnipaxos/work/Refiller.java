@@ -33,6 +33,8 @@ final class Refiller {
 
 	private final Setup setup;
 
+	private final Lookups lookups;
+
 	/** The searches for rows that are due, by the names of the lines. */
 	private final Map<String, Search> searches = new HashMap<>();
 
@@ -41,7 +43,8 @@ final class Refiller {
 
 	private final RareWarning warning = new RareWarning();
 
-	Refiller(Replicated<WorkTable> table, Setup setup) {
+	Refiller(Replicated<WorkTable> table, Setup setup, Lookups lookups) {
+		this.lookups = lookups;
 		this.table = table;
 		this.setup = setup;
 	}
@@ -94,7 +97,7 @@ final class Refiller {
 		if (archive == null || (!large && archive.resting.isEmpty() && archive.backlogs.isEmpty())) {
 			return Optional.empty();
 		}
-		Brake brake = this.setup.lookups().brake;
+		Brake brake = this.lookups.brake;
 		boolean braked = brake.mayHold() && brake.holds(works);
 		return Optional.of(new Plan(new Lines(works, shares, now, (int) (100 * room.used() / room.limit())), large,
 				braked, braked ? List.of() : archive.wanted().stream().limit(WorkflowTable.IDS_AT_ONCE).toList(),
@@ -115,10 +118,10 @@ final class Refiller {
 			return false;
 		}
 		long seen = evictions();
-		List<Head> heads = this.setup.lookups().quick.call((rows) -> rows.heads(ids)).join();
+		List<Head> heads = this.lookups.quick.call((rows) -> rows.heads(ids)).join();
 		Map<String, Head> byId = heads.stream().collect(Collectors.toMap(Head::id, (head) -> head));
 		List<String> lost = ids.stream().filter((id) -> !byId.containsKey(id)).toList();
-		if (!lost.isEmpty() && this.setup.lookups().bring(seen, List.of(), lost).join()) {
+		if (!lost.isEmpty() && this.lookups.bring(seen, List.of(), lost).join()) {
 			logger.error("{} workflows are lost, because their rows in {} were deleted", lost.size(),
 					WorkflowTable.NAME);
 		}
@@ -196,7 +199,7 @@ final class Refiller {
 	}
 
 	private List<Head> line(String line, long place, String id, long until, int most) {
-		return this.setup.lookups().quick.call((rows) -> rows.line(line, place, id, until, most)).join();
+		return this.lookups.quick.call((rows) -> rows.line(line, place, id, until, most)).join();
 	}
 
 	private static List<Head> first(List<Head> heads, long bytes) {
@@ -210,11 +213,10 @@ final class Refiller {
 
 	/** Returns whether all of them are in the heap now, or have ended. */
 	private boolean load(long seen, List<Head> heads) {
-		Lookups lookups = this.setup.lookups();
 		return Portions.of(missing(heads), Head::length, 4 * Portions.BYTES)
 			.stream()
-			.allMatch((part) -> lookups.quick.call((rows) -> rows.rows(part.stream().map(Head::id).toList()))
-				.thenCompose((rows) -> lookups.bring(seen, rows, List.of()))
+			.allMatch((part) -> this.lookups.quick.call((rows) -> rows.rows(part.stream().map(Head::id).toList()))
+				.thenCompose((rows) -> this.lookups.bring(seen, rows, List.of()))
 				.join());
 	}
 

@@ -31,6 +31,8 @@ final class ReleaseCheck {
 
 	private final Host host;
 
+	private final Lookups lookups;
+
 	private final long worker;
 
 	/** Requests since the last check that has ended began. */
@@ -38,9 +40,10 @@ final class ReleaseCheck {
 
 	private volatile boolean incomplete;
 
-	ReleaseCheck(Replicated<WorkTable> table, Host host, long worker) {
+	ReleaseCheck(Replicated<WorkTable> table, Host host, Lookups lookups, long worker) {
 		this.table = table;
 		this.host = host;
+		this.lookups = lookups;
 		this.worker = worker;
 	}
 
@@ -114,7 +117,7 @@ final class ReleaseCheck {
 	/** Returns whether it has seen all of them. */
 	private boolean checkRows(Line line) {
 		Setup setup = this.host.setup();
-		Listings listings = new Listings(new Calls(this.table, setup), setup);
+		Listings listings = new Listings(new Calls(this.table, setup, this.lookups), setup, this.lookups);
 		List<Head> heads = rowsAfter(line, Long.MIN_VALUE, "");
 		while (!heads.isEmpty()) {
 			for (List<Head> part : Portions.of(heads, Head::length, 4 * Portions.BYTES)) {
@@ -138,7 +141,7 @@ final class ReleaseCheck {
 	}
 
 	private List<Head> rowsAfter(Line line, long place, String id) {
-		return this.host.setup().lookups().slow
+		return this.lookups.slow
 			.call((rows) -> rows.line(line.name(), place, id, Long.MAX_VALUE, WorkflowTable.IDS_AT_ONCE))
 			.join();
 	}
@@ -176,7 +179,7 @@ final class ReleaseCheck {
 	/** An answer that no method awaits only wakes its work, unlike a retry. */
 	private void check(Snapshot work) {
 		Setup setup = this.host.setup();
-		if (!Replay.of(setup, work, setup.method(work.method())).join().hasPaused()) {
+		if (!Replay.of(this.host.runs(), work, setup.method(work.method())).join().hasPaused()) {
 			try {
 				this.host.tell(work.id(),
 						new Answer(work.id(), Names.ofWakeUp(this.table.log().indexes().decided()), "true"));

@@ -26,21 +26,21 @@ final class Replay implements Host {
 	/** A method may compute or wait between its steps. */
 	private static final int PATIENCE_SECONDS = 2;
 
-	private final Setup setup;
+	private final Runs runs;
 
 	private final Map<String, Type> types = new ConcurrentHashMap<>();
 
 	private volatile boolean paused;
 
-	private Replay(Setup setup) {
-		this.setup = setup;
+	private Replay(Runs runs) {
+		this.runs = runs;
 	}
 
 	/** Returns a future of what was seen in time. */
-	static CompletableFuture<Replay> of(Setup setup, Snapshot work, BeanMethod method) {
-		Replay replay = new Replay(setup);
+	static CompletableFuture<Replay> of(Runs runs, Snapshot work, BeanMethod method) {
+		Replay replay = new Replay(runs);
 		CompletableFuture<Replay> over = new CompletableFuture<>();
-		setup.threads.startRun(() -> {
+		runs.setup.threads.startRun(() -> {
 			try {
 				new Run(new Journal(replay, Work.NONE, work, method)).run();
 			}
@@ -99,8 +99,8 @@ final class Replay implements Host {
 	}
 
 	@Override
-	public Setup setup() {
-		return this.setup;
+	public Runs runs() {
+		return this.runs;
 	}
 
 }

@@ -40,7 +40,7 @@ final class Reporter {
 
 	private final long worker;
 
-	private final RunThreads runs;
+	private final RunThreads threads;
 
 	private final Executor timers;
 
@@ -61,11 +61,11 @@ final class Reporter {
 
 	private volatile boolean closed;
 
-	Reporter(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs) {
+	Reporter(Replicated<WorkTable> table, Setup setup, long worker, RunThreads threads) {
 		this.table = table;
 		this.worker = worker;
 		this.rooms = new ReportedRooms(setup.offered().keySet());
-		this.runs = runs;
+		this.threads = threads;
 		this.timers = setup.threads.callbacks();
 		this.maxBytes = Math.min(Portions.BYTES, setup.roomOfEntry() / 2);
 	}
@@ -140,11 +140,11 @@ final class Reporter {
 		Budget budget = new Budget();
 		List<Item> taken = take(this.items, (item) -> budget.allows(item.bytes()));
 		List<Call> called = take(this.calls, (call) -> call.isKnown() && budget.allows(bytesOf(call.id())));
-		List<Ticket> returned = this.runs.surplus()
+		List<Ticket> returned = this.threads.surplus()
 			.stream()
 			.takeWhile((run) -> budget.allows(bytesOf(run.id())))
 			.toList();
-		ReportedRooms.Change change = this.rooms.compare(this.runs::room);
+		ReportedRooms.Change change = this.rooms.compare(this.threads::room);
 		if (!change.urgent() && taken.isEmpty() && called.isEmpty() && returned.isEmpty()) {
 			return null;
 		}
@@ -174,8 +174,8 @@ final class Reporter {
 			ends.forEach((end) -> end.answer().completeExceptionally(Objects.requireNonNull(failure)));
 			return;
 		}
-		this.runs.reportTook(System.nanoTime() - draft.sent());
-		draft.returned().forEach((run) -> this.runs.end(run, null));
+		this.threads.reportTook(System.nanoTime() - draft.sent());
+		draft.returned().forEach((run) -> this.threads.end(run, null));
 		send();
 		for (int i = 0; i < ends.size(); i++) {
 			ends.get(i).answer().complete(answers.get(i));

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Results {
 
+	final EndedJobs endedJobs = new EndedJobs();
+
 	private final Setup setup;
 
 	private final Calls calls;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes the rows of works. Its methods block, and any node may call them at any time.
  */
-record RowWriter(Replicated<WorkTable> table, Setup setup) {
+record RowWriter(Replicated<WorkTable> table, Setup setup, Lookups lookups) {
 
 	/** So much is copied from the state at once. */
 	static final long BATCH_BYTES = 8 * Portions.BYTES;
@@ -68,7 +68,7 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 		Map<String, StoredWork> wanted = copies.stream()
 			.filter((copy) -> withRows.contains(copy.id) && !copy.work.erased)
 			.collect(Collectors.toMap((copy) -> copy.id, (copy) -> copy));
-		for (WorkflowRow row : this.setup.lookups().slow.call((rows) -> rows.rows(wanted.keySet())).join()) {
+		for (WorkflowRow row : this.lookups.slow.call((rows) -> rows.rows(wanted.keySet())).join()) {
 			StoredWork copy = wanted.get(row.head().id());
 			if (copy != null && StoredWork.read(row).work.roundKey().equals(copy.work.roundKey())) {
 				copy.argument = row.argument();
@@ -104,7 +104,7 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 	}
 
 	private List<Head> heads(List<String> ids) {
-		return this.setup.lookups().slow.call((rows) -> rows.heads(ids)).join();
+		return this.lookups.slow.call((rows) -> rows.heads(ids)).join();
 	}
 
 	/** Leaves out a work that is too large for the database, or for its way back. */
@@ -118,7 +118,7 @@ record RowWriter(Replicated<WorkTable> table, Setup setup) {
 	/** An index or a constraint of the application may refuse single rows. */
 	private void writeRows(List<WorkflowRow> part, long deadline) {
 		try {
-			this.setup.lookups().slow.call((rows) -> {
+			this.lookups.slow.call((rows) -> {
 				rows.write(part, deadline);
 				return true;
 			}).join();

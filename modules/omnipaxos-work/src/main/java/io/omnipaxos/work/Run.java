@@ -210,7 +210,7 @@ final class Run {
 	}
 
 	private void count(Outcome outcome) {
-		this.host.setup().outcomes(this.work.method(), outcome).increment();
+		this.host.runs().outcomes(this.work.method(), outcome).increment();
 	}
 
 	/** Their senders were told that the work has them. */

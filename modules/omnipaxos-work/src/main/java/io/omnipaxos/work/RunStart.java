@@ -35,7 +35,7 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, boole
 			return;
 		}
 		Journal journal = new Journal(host, this.turn, this.work, host.setup().method(this.work.method()));
-		host.setup().runs.put(this.work.id(), journal);
+		host.runs().inProgress.put(this.work.id(), journal);
 		if (this.hold != null) {
 			this.hold.await(host.setup().clock.millis());
 		}

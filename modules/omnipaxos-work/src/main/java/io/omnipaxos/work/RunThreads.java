@@ -33,6 +33,8 @@ final class RunThreads {
 
 	private final Setup setup;
 
+	private final Runs node;
+
 	private final Consumer<Ticket> runner;
 
 	private final BiConsumer<Ticket, Throwable> onFailure;
@@ -61,13 +63,14 @@ final class RunThreads {
 
 	private boolean closed;
 
-	RunThreads(Setup setup, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure, Runnable onFinish) {
-		this.setup = setup;
-		this.dispatcher = new Dispatcher(setup.concurrency, setup.threads.atOnce(),
-				setup.methods.values()
+	RunThreads(Runs node, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure, Runnable onFinish) {
+		this.node = node;
+		this.setup = node.setup;
+		this.dispatcher = new Dispatcher(this.setup.concurrency, this.setup.threads.atOnce(),
+				this.setup.methods.values()
 					.stream()
 					.filter((method) -> method.job() != null)
-					.map(setup.limits::limit)
+					.map(this.setup.limits::limit)
 					.toList(),
 				System::nanoTime);
 		this.runner = runner;
@@ -120,8 +123,8 @@ final class RunThreads {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private CompletableFuture<?> follow(String id, CompletableFuture<Void> over) {
-		CompletableFuture<?> before = this.setup.lastRuns.put(id, over);
-		over.thenRun(() -> this.setup.lastRuns.remove(id, over));
+		CompletableFuture<?> before = this.node.last.put(id, over);
+		over.thenRun(() -> this.node.last.remove(id, over));
 		return (before != null) ? before : CompletableFuture.completedFuture(null);
 	}
 
@@ -235,7 +238,7 @@ final class RunThreads {
 
 	synchronized Room room(String method) {
 		Room room = this.dispatcher.room(method,
-				() -> (int) this.setup.runs.values()
+				() -> (int) this.node.inProgress.values()
 					.stream()
 					.filter((run) -> run.isQueued() && run.work.method().equals(method))
 					.count());

@@ -68,6 +68,10 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final Setup setup;
 
+	private final Runs runs;
+
+	private final Lookups lookups;
+
 	private final Results results;
 
 	private final EndedWorkers ended;
@@ -76,7 +80,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	private final Subscription events;
 
-	private final RunThreads runs;
+	private final RunThreads threads;
 
 	private final Reporter reporter;
 
@@ -104,27 +108,29 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	 * Takes part.
 	 * @param worker number that the cluster has given to this node
 	 */
-	Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Setup setup,
-			Results results, EndedWorkers ended) {
+	Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Runs runs, Lookups lookups,
+			Chores chores, Results results, EndedWorkers ended) {
 		this.table = table;
 		this.locks = locks;
 		this.lock = lock;
-		this.setup = setup;
+		this.runs = runs;
+		this.lookups = lookups;
+		this.setup = runs.setup;
 		this.results = results;
 		this.ended = ended;
 		this.worker = worker;
-		this.runs = new RunThreads(setup, this::run, this::failed, this::report);
-		this.reporter = new Reporter(table, setup, worker, this.runs);
-		this.upkeep = new Upkeep(table, setup, worker, this.runs);
-		this.cancelled = new CancelledJobs(table, setup, worker, this.runs, this::run);
-		this.release = new ReleaseCheck(table, this, worker);
+		this.threads = new RunThreads(runs, this::run, this::failed, this::report);
+		this.reporter = new Reporter(table, this.setup, worker, this.threads);
+		this.upkeep = new Upkeep(table, runs, chores, worker, this.threads);
+		this.cancelled = new CancelledJobs(table, runs, worker, this.threads, this::run);
+		this.release = new ReleaseCheck(table, this, lookups, worker);
 		this.events = table.followEvents(WorkEvent.class, this.worker, this,
 				FollowOptions.DEFAULT.retrying().named("omnipaxos.work"));
 	}
 
 	@Override
-	public Setup setup() {
-		return this.setup;
+	public Runs runs() {
+		return this.runs;
 	}
 
 	@Override
@@ -152,9 +158,9 @@ final class Session implements Host, EventsListener<WorkEvent> {
 					this.results.changed(progress.id());
 				}
 				else if (event.value() instanceof Ended end) {
-					this.setup.endedJobs.add(end.id());
+					this.results.endedJobs.add(end.id());
 					this.results.changed(end.id());
-					Optional.ofNullable(this.setup.parents.get(end.id())).ifPresent(WaitingBranches::look);
+					Optional.ofNullable(this.runs.parents.get(end.id())).ifPresent(WaitingBranches::look);
 				}
 			}
 			if (!own.isEmpty()) {
@@ -174,8 +180,8 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	private void addRuns(List<Assigned> own, long index) {
 		// Under load, a local read would wait for many later commands.
 		Map<Boolean, List<Ticket>> bySuspicion = this.table.readAfter(index, (works) -> tickets(works, own)).join();
-		this.runs.addAll(bySuspicion.getOrDefault(false, List.of()));
-		bySuspicion.getOrDefault(true, List.of()).forEach((run) -> this.runs.add(run, true));
+		this.threads.addAll(bySuspicion.getOrDefault(false, List.of()));
+		bySuspicion.getOrDefault(true, List.of()).forEach((run) -> this.threads.add(run, true));
 		report();
 	}
 
@@ -212,7 +218,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 				watch(number, other.lock());
 			}
 		});
-		this.table.readLocal(this::own).join().forEach(this.runs::add);
+		this.table.readLocal(this::own).join().forEach(this.threads::add);
 		if (this.table.readLocal((works) -> works.queues != null).join()) {
 			this.reporter.open();
 		}
@@ -334,7 +340,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 					ex.getMessage());
 		}
 		finally {
-			this.setup.runs.remove(assigned.id());
+			this.runs.inProgress.remove(assigned.id());
 		}
 	}
 
@@ -357,16 +363,15 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	@Override
 	public <R extends @Nullable Object> R tell(String id, Command<WorkTable, R> command) {
-		Lookups lookups = this.setup.lookups();
-		if (lookups.isInUse()) {
-			ask(() -> lookups.load(id, false));
+		if (this.lookups.isInUse()) {
+			ask(() -> this.lookups.load(id, false));
 		}
 		while (true) {
 			try {
 				return tell(command);
 			}
 			catch (NotLoadedException ex) {
-				ask(() -> lookups.load(id, true));
+				ask(() -> this.lookups.load(id, true));
 			}
 		}
 	}
@@ -401,12 +406,12 @@ final class Session implements Host, EventsListener<WorkEvent> {
 
 	@Override
 	public void returned(Snapshot work) {
-		this.runs.returned(work);
+		this.threads.returned(work);
 	}
 
 	@Override
 	public boolean hasQueuedRuns() {
-		return !this.runs.queued(1).isEmpty();
+		return !this.threads.queued(1).isEmpty();
 	}
 
 	private <R extends @Nullable Object> R ask(Supplier<CompletableFuture<R>> question) {
@@ -451,13 +456,15 @@ final class Session implements Host, EventsListener<WorkEvent> {
 		this.closing = true;
 		this.abandoned = !usable;
 		try {
-			if (!this.lock.isHeld() && !this.setup.runs.isEmpty()) {
-				logger.warn("This node has lost its lease while it ran {} workflows. Their present steps start again,"
-						+ " here or on another node, with the same idempotency keys", this.setup.runs.size());
+			if (!this.lock.isHeld() && !this.runs.inProgress.isEmpty()) {
+				logger.warn(
+						"This node has lost its lease while it ran {} workflows. Their present steps start again,"
+								+ " here or on another node, with the same idempotency keys",
+						this.runs.inProgress.size());
 			}
 			boolean told = isHeld() && isTold(this::passOn);
 			if (this.lock.isHeld()) {
-				this.runs.await();
+				this.threads.await();
 			}
 			if (told && isHeld()) {
 				isTold(() -> tell(new Leave(this.worker)));
@@ -467,7 +474,7 @@ final class Session implements Host, EventsListener<WorkEvent> {
 			this.events.close();
 			this.reporter.close();
 			this.others.keySet().forEach(this::unwatch);
-			this.runs.close();
+			this.threads.close();
 			this.lock.close();
 		}
 	}
@@ -476,11 +483,11 @@ final class Session implements Host, EventsListener<WorkEvent> {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void passOn() {
 		// First, because the platform may kill this process while it waits for steps.
-		this.setup.runs.values()
+		this.runs.inProgress.values()
 			.forEach((run) -> run.attempts.forEach((attempt) -> attempt.reportShutdown(this.table::submit)));
 		Set<String> part;
 		do {
-			part = this.runs.drop(IN_ONE_ENTRY).stream().map(Ticket::id).collect(Collectors.toSet());
+			part = this.threads.drop(IN_ONE_ENTRY).stream().map(Ticket::id).collect(Collectors.toSet());
 			tell(new Close(this.worker, part));
 		}
 		while (!part.isEmpty());

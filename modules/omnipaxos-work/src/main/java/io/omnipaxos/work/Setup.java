@@ -7,11 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,8 +16,11 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.work.UserCommand.Start;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of a node, and what their runs share for as long as its runner exists. */
+/** The methods and the settings of a node. They are fixed once its runner has started. */
 final class Setup {
+
+	/** As many as Spring Boot runs for {@code @Async}, for which heaps are sized. */
+	static final int DEFAULT_CONCURRENCY = 8;
 
 	/** An entry has less than this besides its command. */
 	private static final int ENTRY_OVERHEAD = 128;
@@ -33,20 +33,6 @@ final class Setup {
 	final Map<Class<?>, BeanMethod> references = new ConcurrentHashMap<>();
 
 	final Threads threads = new Threads();
-
-	/** The runs in progress, by the ids of their works. */
-	final Map<String, Journal> runs = new ConcurrentHashMap<>();
-
-	/** The runs whose branches wait for children, by the ids of the children. */
-	final Map<String, WaitingBranches> parents = new ConcurrentHashMap<>();
-
-	/** The end of the last run of each work that this node has got. */
-	final Map<String, CompletableFuture<?>> lastRuns = new ConcurrentHashMap<>();
-
-	/** The ends of attempts that have outlived their timeouts, by their keys. */
-	final Map<String, CompletableFuture<?>> lingering = new ConcurrentHashMap<>();
-
-	final AwaitedTypes types = new AwaitedTypes(this);
 
 	volatile Values values = Values.DEFAULT;
 
@@ -62,39 +48,16 @@ final class Setup {
 
 	volatile @Nullable WorkTransactions transactions;
 
-	/** Absent without a connection pool that tells its demand. */
-	volatile @Nullable PoolShare pool;
-
 	/** Whether this node has been a worker since its start. */
 	volatile boolean joined;
-
-	/** The schedules of the methods that have one. */
-	final Map<String, Timetable> timetables = new ConcurrentHashMap<>();
 
 	/** Whether this node runs works, or only starts them. */
 	volatile boolean runsWorks = true;
 
 	/** How many jobs without limits this node runs at a time. */
-	volatile int concurrency = Dispatcher.DEFAULT_CONCURRENCY;
+	volatile int concurrency = DEFAULT_CONCURRENCY;
 
 	volatile MethodLimits limits = MethodLimits.DECLARED;
-
-	final EndedJobs endedJobs = new EndedJobs();
-
-	final RetryWarnings retryWarnings = new RetryWarnings();
-
-	private final Map<Map.Entry<String, Outcome>, LongAdder> outcomes = new ConcurrentHashMap<>();
-
-	/** Absent for runs without a node. */
-	volatile @Nullable WorkRoom room;
-
-	/** Absent for runs without a node. */
-	volatile @Nullable Lookups lookups;
-
-	volatile @Nullable Supplier<Shares> shares;
-
-	/** Absent for runs without a node. */
-	volatile @Nullable FormatUpgrade format;
 
 	Setup(InstantSource clock) {
 		this.clock = clock;
@@ -103,27 +66,6 @@ final class Setup {
 	/** Returns the methods that this node runs, by their names. */
 	Map<String, BeanMethod> offered() {
 		return this.runsWorks ? this.methods : Map.of();
-	}
-
-	/** Returns the counter of the runs on this node that had an outcome. */
-	LongAdder outcomes(String method, Outcome outcome) {
-		return this.outcomes.computeIfAbsent(Map.entry(method, outcome), (first) -> new LongAdder());
-	}
-
-	WorkRoom room() {
-		return Objects.requireNonNull(this.room);
-	}
-
-	Lookups lookups() {
-		return Objects.requireNonNull(this.lookups);
-	}
-
-	FormatUpgrade format() {
-		return Objects.requireNonNull(this.format);
-	}
-
-	Shares shares() {
-		return Objects.requireNonNull(this.shares).get();
 	}
 
 	/** Returns the bytes that the content of a command may have. */

@@ -33,6 +33,10 @@ final class Starts {
 
 	private final StartBatches batches;
 
+	private final Admission admission;
+
+	private final Lookups lookups;
+
 	private final Deque<Pending> waiting = new ArrayDeque<>();
 
 	/** Whether some are being looked up, which later ones must not overtake. */
@@ -46,7 +50,9 @@ final class Starts {
 	 */
 	private volatile @Nullable Archive archive;
 
-	Starts(Replicated<WorkTable> table, Setup setup) {
+	Starts(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission) {
+		this.lookups = lookups;
+		this.admission = admission;
 		this.table = table;
 		this.setup = setup;
 		this.batches = new StartBatches(table, setup);
@@ -96,7 +102,7 @@ final class Starts {
 		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
 			return orEnqueue(start, order, this.batches.submit(commandOf(start, seen), order));
 		}
-		if (this.setup.lookups().areNeeded() || isBusy() || isCrowded()) {
+		if (this.lookups.areNeeded() || isBusy() || isCrowded()) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
 			return enqueue(start, order);
@@ -108,8 +114,7 @@ final class Starts {
 	 * It may overtake starts that wait for a lookup, and is not slowed down in a flood.
 	 */
 	private boolean maySkipLookup(Start start) {
-		return this.archive != null && isShort(start) && !isOrdered(start)
-				&& this.setup.room().admission().isBelow(Levels.HALF);
+		return this.archive != null && isShort(start) && !isOrdered(start) && this.admission.isBelow(Levels.HALF);
 	}
 
 	/** Returns whether a limit lets the works of a method run one after the other. */
@@ -139,8 +144,7 @@ final class Starts {
 
 	/** Evictions that this node has not seen yet may overtake a start. */
 	private CompletableFuture<Boolean> orEnqueue(Start start, StartOrder order, CompletableFuture<Boolean> direct) {
-		return direct
-			.exceptionallyCompose((failure) -> this.setup.lookups().isMiss(failure) ? enqueue(start, order) : direct);
+		return direct.exceptionallyCompose((failure) -> this.lookups.isMiss(failure) ? enqueue(start, order) : direct);
 	}
 
 	private synchronized boolean isBusy() {
@@ -184,7 +188,7 @@ final class Starts {
 	private void next() {
 		List<Pending> batch = take();
 		// Otherwise, the callers that came during the node's start would keep this busy.
-		while (!batch.isEmpty() && !this.setup.lookups().areNeeded() && !isCrowded()) {
+		while (!batch.isEmpty() && !this.lookups.areNeeded() && !isCrowded()) {
 			batch.forEach((pending) -> pending.follow(orEnqueue(pending.start(), pending.order(), send(pending))));
 			batch = take();
 		}
@@ -210,17 +214,16 @@ final class Starts {
 
 	/** A flood of starts is slowed down to the pace of evictions, and not refused. */
 	private CompletableFuture<Found> find(List<Pending> batch) {
-		Lookups lookups = this.setup.lookups();
-		return lookups.brake.pass().thenCompose((passed) -> lookups.look((works) -> {
+		return this.lookups.brake.pass().thenCompose((passed) -> this.lookups.look((works) -> {
 			this.archive = works.archive;
 			return Found.before(works, batch);
 		}))
 			.thenCompose((found) -> found.asked().isEmpty() ? CompletableFuture.completedFuture(found)
-					: lookups.ask((rows) -> rows.heads(found.asked())).thenApply(found::with));
+					: this.lookups.ask((rows) -> rows.heads(found.asked())).thenApply(found::with));
 	}
 
 	private boolean isCrowded() {
-		return this.setup.lookups().brake.mayHold();
+		return this.lookups.brake.mayHold();
 	}
 
 	/** A start that finds its id not loaded stays incomplete, and is tried again. */

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param since when this node got the schedule
  */
-record Timetable(Setup setup, BeanMethod method, WorkSchedule schedule, Instant since) {
+record Timetable(Setup setup, Lookups lookups, Admission admission, BeanMethod method, WorkSchedule schedule,
+		Instant since) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Timetable.class);
 
@@ -71,14 +72,13 @@ record Timetable(Setup setup, BeanMethod method, WorkSchedule schedule, Instant 
 		}
 		String name = this.method.name();
 		Instant oldest = now.minus(this.schedule.catchUp());
-		if (!this.setup.room().admission().admitsTurn(name)) {
+		if (!this.admission.admitsTurn(name)) {
 			return CompletableFuture.completedFuture(false);
 		}
 		if (turn.isAfter(oldest)) {
 			Start start = new Start(idOf(turn), name, this.method.argument(this.setup.values, turn), null);
-			return this.setup.lookups()
-				.whileLoaded(start.id(),
-						() -> table.submit(new Turn(name, turn.toEpochMilli(), turn.toEpochMilli(), start)));
+			return this.lookups.whileLoaded(start.id(),
+					() -> table.submit(new Turn(name, turn.toEpochMilli(), turn.toEpochMilli(), start)));
 		}
 		return table.submit(new Turn(name, oldest.toEpochMilli(), now.toEpochMilli(), null)).thenApply((skipped) -> {
 			if (skipped) {

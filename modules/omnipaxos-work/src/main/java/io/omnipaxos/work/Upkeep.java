@@ -27,9 +27,13 @@ final class Upkeep {
 
 	private final Setup setup;
 
+	private final Runs runs;
+
+	private final Chores chores;
+
 	private final long worker;
 
-	private final RunThreads runs;
+	private final RunThreads threads;
 
 	private final Reprieves reprieves;
 
@@ -37,13 +41,15 @@ final class Upkeep {
 
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	Upkeep(Replicated<WorkTable> table, Setup setup, long worker, RunThreads runs) {
+	Upkeep(Replicated<WorkTable> table, Runs runs, Chores chores, long worker, RunThreads threads) {
 		this.table = table;
-		this.setup = setup;
-		this.worker = worker;
 		this.runs = runs;
-		this.reprieves = new Reprieves(table, setup, worker);
-		this.rebalancer = new Rebalancer(table, setup, worker, runs);
+		this.chores = chores;
+		this.setup = runs.setup;
+		this.worker = worker;
+		this.threads = threads;
+		this.reprieves = new Reprieves(table, this.setup, worker);
+		this.rebalancer = new Rebalancer(table, this.setup, worker, threads);
 	}
 
 	/** Sets the limits of the methods of this node. */
@@ -73,11 +79,8 @@ final class Upkeep {
 		tasks.add(reportBacklog());
 		tasks.add(this.rebalancer.tick());
 		tasks.add(this.reprieves.update());
-		tasks.add(this.setup.format().tick());
-		tasks.add(this.setup.room().tick(this.setup.lookups().hasTable));
-		tasks.add(this.setup.lookups().tick());
-		this.setup.timetables.values().forEach((timetable) -> tasks.add(timetable.startDue(this.table, this.worker)));
-		this.setup.runs.values()
+		tasks.add(this.chores.tick(this.worker));
+		this.runs.inProgress.values()
 			.stream()
 			.flatMap((run) -> run.attempts.stream())
 			.takeWhile((attempt) -> tasks.size() < MAX_REPORTS)
@@ -97,13 +100,13 @@ final class Upkeep {
 				.stream()
 				.filter((method) -> works.hasQueued(method::equals) && works.isOpen(method))
 				.toList())
-			.thenAccept((queued) -> this.runs.explainQueues(queued::contains));
+			.thenAccept((queued) -> this.threads.explainQueues(queued::contains));
 	}
 
 	private CompletableFuture<?> reportBacklog() {
-		List<Ticket> first = this.runs.queued(1);
+		List<Ticket> first = this.threads.queued(1);
 		return this.table
-			.readLocal((works) -> Optional.of(backlog(works, first, this.setup.runs.values()))
+			.readLocal((works) -> Optional.of(backlog(works, first, this.runs.inProgress.values()))
 				.filter((report) -> report.isNeeded(works)))
 			.thenCompose((report) -> report.isPresent() ? this.table.submit(report.get().command())
 					: CompletableFuture.completedFuture(null));
@@ -135,7 +138,7 @@ final class Upkeep {
 
 	/** Steps with a timeout are interrupted when their work is cancelled. */
 	private CompletableFuture<?> noticeCancellations() {
-		List<Journal> timed = this.setup.runs.values()
+		List<Journal> timed = this.runs.inProgress.values()
 			.stream()
 			.filter((run) -> !run.cancelled.isDone() && run.attempts.stream().anyMatch(Attempt::hasTimeout))
 			.toList();

@@ -103,7 +103,7 @@ final class WaitingBranches {
 		if (step.kind() != Kind.CHILD) {
 			return join(current, name, waiter);
 		}
-		Map<String, WaitingBranches> parents = this.journal.host.setup().parents;
+		Map<String, WaitingBranches> parents = this.journal.host.runs().parents;
 		String child = this.journal.work.childId(name);
 		parents.put(child, this);
 		try {

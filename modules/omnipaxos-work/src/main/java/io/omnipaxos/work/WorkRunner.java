@@ -8,8 +8,10 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -56,6 +58,18 @@ public final class WorkRunner {
 
 	private final Setup setup;
 
+	private final Runs runs;
+
+	private final Admission admission;
+
+	private final Lookups lookups;
+
+	private final Chores chores;
+
+	private final Map<String, Timetable> timetables = new ConcurrentHashMap<>();
+
+	private volatile @Nullable Shares shares;
+
 	private final DefaultDurableWork work;
 
 	private final EndedWorkers ended;
@@ -81,16 +95,19 @@ public final class WorkRunner {
 		this.table = table;
 		this.locks = locks;
 		this.setup = new Setup(clock);
-		this.setup.room = WorkRoom.of(table, clock);
+		Backpressure backpressure = new Backpressure(table);
+		this.runs = new Runs(this.setup, backpressure);
+		this.admission = new Admission(Room.of(table.log()));
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
-		this.setup.format = new FormatUpgrade(table);
+		FormatUpgrade format = new FormatUpgrade(table);
 		this.setup.values = new Values(null, FormatLevel.of(table.log()));
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();
-		this.setup.lookups = new Lookups(table, this.setup);
-		this.setup.shares = () -> Shares.of(Room.of(table.log()));
-		this.work = new DefaultDurableWork(table, this.setup);
+		this.lookups = new Lookups(table, this.setup, this.admission, this::shares);
+		this.chores = new Chores(table, format, backpressure, new RetentionSettings(table, clock),
+				new FinishedShare(table, clock), this.lookups, this.timetables);
+		this.work = new DefaultDurableWork(table, this.setup, this.lookups, this.admission, this.runs, this.timetables);
 	}
 
 	/** Returns the log of the workflows, to be given to the builder of each node. */
@@ -173,9 +190,10 @@ public final class WorkRunner {
 			throw new IllegalArgumentException("perKey does not keep turns from overlapping, because each has another"
 					+ " argument. Use atOnce, or call a child that has perKey and a constant argument");
 		}
-		Timetable timetable = new Timetable(this.setup, added, schedule, this.setup.clock.instant());
+		Timetable timetable = new Timetable(this.setup, this.lookups, this.admission, added, schedule,
+				this.setup.clock.instant());
 		Names.checkId(timetable.idOf(timetable.since()));
-		this.setup.timetables.put(added.name(), timetable);
+		this.timetables.put(added.name(), timetable);
 	}
 
 	/** Traces steps. Call it before {@link #start}. */
@@ -266,7 +284,7 @@ public final class WorkRunner {
 	 * @throws IllegalArgumentException if it is below a minute
 	 */
 	public void retention(Duration time) {
-		this.setup.room().retention().time(time);
+		this.chores.retention().time(time);
 	}
 
 	/**
@@ -275,7 +293,7 @@ public final class WorkRunner {
 	 * @throws IllegalArgumentException if it is below 100
 	 */
 	public void maxFinished(int number) {
-		this.setup.room().retention().most(number);
+		this.chores.retention().most(number);
 	}
 
 	/** Lets starts and steps take part in transactions. Call it before {@link #start}. */
@@ -283,7 +301,7 @@ public final class WorkRunner {
 		this.setup.transactions = transactions;
 		Executor later = CompletableFuture.delayedExecutor(PoolShare.INTERVAL.toMillis(), TimeUnit.MILLISECONDS,
 				this.setup.threads.callbacks());
-		this.setup.pool = (transactions instanceof ConnectionPool.Source source)
+		this.runs.pool = (transactions instanceof ConnectionPool.Source source)
 				? source.pool().map((pool) -> new PoolShare(pool, later)).orElse(null) : null;
 	}
 
@@ -298,7 +316,11 @@ public final class WorkRunner {
 
 	/** For tests that move works early. */
 	void shares(Shares shares) {
-		this.setup.shares = () -> shares;
+		this.shares = shares;
+	}
+
+	private Shares shares() {
+		return Objects.requireNonNullElseGet(this.shares, () -> Shares.of(Room.of(this.table.log())));
 	}
 
 	/** Returns what starts workflows and answers them. */
@@ -365,7 +387,7 @@ public final class WorkRunner {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Void> limited = this.setup.format()
+		CompletableFuture<Void> limited = this.chores.format()
 			.tick()
 			.thenCompose((raised) -> Upkeep.setLimits(this.table, this.setup));
 		CompletableFuture<Long> joined = limited
@@ -379,9 +401,10 @@ public final class WorkRunner {
 		}
 		this.ended.removePrevious(joined.join());
 		this.setup.joined = true;
-		Session session = new Session(this.table, this.locks, lock, joined.join(), this.setup, this.work.results(),
-				this.ended);
-		Runnable archiver = Archiver.start(this.table, this.setup, joined.join());
+		Session session = new Session(this.table, this.locks, lock, joined.join(), this.runs, this.lookups, this.chores,
+				this.work.results(), this.ended);
+		Runnable archiver = Archiver.start(this.table, this.setup, this.lookups, this.admission, this::shares,
+				joined.join());
 		try {
 			tenure.awaitEnd(session::tick);
 		}

@@ -37,7 +37,7 @@ final class Auction implements Host {
 	/** After so many commands, nothing crashes. */
 	private static final int STORMY = 300;
 
-	private final Setup setup = Family.withoutThreads();
+	private final Runs runs = new Runs(Family.withoutThreads(), null);
 
 	private final WorkTable table = new WorkTable();
 
@@ -63,7 +63,7 @@ final class Auction implements Host {
 		this.random = new Random(seed);
 		Stream.of(Auction.class.getDeclaredMethods())
 			.filter((method) -> method.isAnnotationPresent(Durable.class) && method.trySetAccessible())
-			.forEach((method) -> this.setup.methods.put(method.getName(),
+			.forEach((method) -> this.runs.setup.methods.put(method.getName(),
 					new BeanMethod(method.getName(), Auction.class, this, method, 1)));
 	}
 
@@ -100,7 +100,7 @@ final class Auction implements Host {
 
 	/** Runs all works to their end, and checks what they have done. */
 	void live() {
-		apply(this.setup.method("reserve").keyLimit());
+		apply(this.runs.setup.method("reserve").keyLimit());
 		join();
 		apply(new UserCommand.Start(ID, "collect", "\"\"", null));
 		for (int event = 0; event < MAX_EVENTS && !open().isEmpty(); event++) {
@@ -137,7 +137,7 @@ final class Auction implements Host {
 			apply(new UserCommand.Retry(id));
 		}
 		else if (work.state == State.RUNNING && this.running.add(id)) {
-			new Run(new Journal(this, work.turn, Snapshot.of(id, work), this.setup.method(work.method))).run();
+			new Run(new Journal(this, work.turn, Snapshot.of(id, work), this.runs.setup.method(work.method))).run();
 			this.running.remove(id);
 		}
 		else if (work.next() != null) {
@@ -146,7 +146,8 @@ final class Auction implements Host {
 	}
 
 	private void join() {
-		this.worker = apply(new WorkerCommand.Join(Worker.newLock(WorkCluster.pid(0), 0), this.setup.methods.keySet()));
+		this.worker = apply(
+				new WorkerCommand.Join(Worker.newLock(WorkCluster.pid(0), 0), this.runs.setup.methods.keySet()));
 	}
 
 	private <R extends @Nullable Object> R apply(Command<WorkTable, R> command) {
@@ -184,8 +185,8 @@ final class Auction implements Host {
 	}
 
 	@Override
-	public Setup setup() {
-		return this.setup;
+	public Runs runs() {
+		return this.runs;
 	}
 
 }

@@ -66,7 +66,7 @@ final class Family {
 
 	private static final Method SAGA = method("planAsSaga");
 
-	private static final Setup SETUP = withoutThreads();
+	private static final Runs RUNS = new Runs(withoutThreads(), null);
 
 	private final WorkTable table = new WorkTable(
 			new Limits(100, Long.MAX_VALUE, 100, Trip.ROOM, 100, Long.MAX_VALUE, Duration.ofDays(7)));
@@ -386,8 +386,8 @@ final class Family {
 		}
 
 		@Override
-		public Setup setup() {
-			return SETUP;
+		public Runs runs() {
+			return RUNS;
 		}
 
 	}

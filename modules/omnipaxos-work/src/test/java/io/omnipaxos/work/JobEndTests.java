@@ -98,7 +98,7 @@ class JobEndTests {
 	}
 
 	private List<String> fillPlaces(String kind) {
-		List<String> ids = IntStream.range(0, Dispatcher.DEFAULT_CONCURRENCY)
+		List<String> ids = IntStream.range(0, Setup.DEFAULT_CONCURRENCY)
 			.mapToObj((number) -> answer(this.work.enqueue(Hooks::call, kind)))
 			.toList();
 		patiently().until(() -> this.hooks.calls.size() == ids.size());

@@ -48,7 +48,7 @@ class KillTests {
 
 	private static final int MOST_IN_ONE_ENTRY = 20_000;
 
-	private static final Setup SETUP = new Setup(InstantSource.system());
+	private static final Runs RUNS = new Runs(new Setup(InstantSource.system()), null);
 
 	private final WorkTable table = new WorkTable();
 
@@ -477,8 +477,8 @@ class KillTests {
 		}
 
 		@Override
-		public Setup setup() {
-			return SETUP;
+		public Runs runs() {
+			return RUNS;
 		}
 
 	}

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Which runs share a node. */
 class RunThreadsTests {
 
-	private final Setup setup = new Setup(InstantSource.system());
+	private final Runs runs = new Runs(new Setup(InstantSource.system()), null);
 
 	private final Queue<String> events = new ConcurrentLinkedQueue<>();
 
@@ -71,7 +71,7 @@ class RunThreadsTests {
 	}
 
 	private RunThreads queue() {
-		return new RunThreads(this.setup, (run) -> {
+		return new RunThreads(this.runs, (run) -> {
 			this.events.add(run.turn() + " begins");
 			end(run.turn()).join();
 			this.events.add(run.turn() + " ends");
