@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.omnipaxos.objects.internal.shape.Surrogates;
+
 /** Makes and checks names and ids. They are stored, so they must not change. */
 final class Names {
 
@@ -130,7 +132,7 @@ final class Names {
 			throw new IllegalArgumentException(
 					"%s has 1 to %s characters, and this one has %s".formatted(what, longest, name.length()));
 		}
-		if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
+		if (!Surrogates.arePaired(name)) {
 			throw new IllegalArgumentException(
 					"%s can't have half an emoji, as remains where a text was cut: %s".formatted(what, name));
 		}
