@@ -67,6 +67,10 @@ final class DefaultDurableWork implements DurableWork, Inspection.Source, Deferr
 		return this.results;
 	}
 
+	Starts starts() {
+		return this.starts;
+	}
+
 	@Override
 	public <B, A> CompletableFuture<Boolean> start(String id, DurableMethod<B, A> method, A argument) {
 		return start(id, this.setup.method(method), argument);

@@ -94,8 +94,13 @@ final class Starts {
 	 */
 	void flushIfInStep() {
 		if (!Claimant.current().method().isEmpty()) {
-			this.batches.flush();
+			flush();
 		}
+	}
+
+	/** Passes the starts that wait for a shared command to the log now. */
+	void flush() {
+		this.batches.flush();
 	}
 
 	private CompletableFuture<Boolean> submit(Start start, long seen, StartOrder order) {

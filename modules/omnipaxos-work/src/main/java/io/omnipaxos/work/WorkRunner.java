@@ -351,6 +351,8 @@ public final class WorkRunner {
 	 * @return future that completes when no step is running
 	 */
 	public synchronized CompletableFuture<Void> stop() {
+		// A node that stops only waits for what its log has got.
+		this.work.starts().flush();
 		LockLoop ending = this.loop;
 		if (ending == null) {
 			return CompletableFuture.completedFuture(null);

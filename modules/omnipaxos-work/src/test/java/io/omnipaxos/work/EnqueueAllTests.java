@@ -27,6 +27,7 @@ import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Applied;
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.UserCommand.Enqueue;
 import io.omnipaxos.work.UserCommand.Start;
@@ -153,9 +154,33 @@ class EnqueueAllTests {
 	void theStartsOfAStepReachTheLogBeforeItsResult() {
 		start(FormatLevel.NEWEST);
 
-		String id = answer(this.work.enqueue(Jobs::fanOut, 200));
+		String id = answer(this.work.enqueue(Jobs::fanOut, ""));
 
 		assertThatNoException().isThrownBy(() -> answer(this.work.result(id, Void.class)));
+	}
+
+	@Test
+	void aRunnerThatStopsSendsTheStartsThatHaveGathered() {
+		start(FormatLevel.NEWEST);
+		assertThatStartsAreSentBy(this.runner::stop);
+	}
+
+	/** The first start gets no answer, because a query holds the thread of the state. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void assertThatStartsAreSentBy(Runnable action) {
+		Replicated<WorkTable> table = WorkTable.TYPE.on(this.node);
+		answer(this.work.pause("measure"));
+		CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+		CompletableFuture<Boolean> released = new CompletableFuture<>();
+		table.readLocal((works) -> blocked.complete(true) && answer(released));
+		answer(blocked);
+		List.of("first", "second").forEach((id) -> this.work.enqueue(id, Jobs::measure, "x"));
+
+		action.run();
+		CompletableFuture<?> later = table.submit(new UserCommand.Cancel("second"));
+		released.complete(true);
+
+		assertThatNoException().isThrownBy(() -> answer(later));
 	}
 
 	@Test
@@ -244,23 +269,10 @@ class EnqueueAllTests {
 			return text.hashCode();
 		}
 
-		/** Its starts are decided although the first one is not answered. */
 		@Durable(name = "fan out", attempts = 1)
-		@SuppressWarnings("FutureReturnValueIgnored")
-		void fanOut(Integer count) {
-			CompletableFuture<Boolean> blocked = new CompletableFuture<>();
-			CompletableFuture<Boolean> released = new CompletableFuture<>();
-			WorkTable.TYPE.on(EnqueueAllTests.this.node)
-				.readLocal((table) -> blocked.complete(true) && released.join());
-			try {
-				answer(blocked);
-				long before = EnqueueAllTests.this.log.indexes().decided();
-				IntStream.range(0, count).forEach((number) -> EnqueueAllTests.this.work.enqueue(Jobs::measure, "x"));
-				patiently().until(() -> EnqueueAllTests.this.log.indexes().decided() >= before + count);
-			}
-			finally {
-				released.complete(true);
-			}
+		void fanOut(String unused) {
+			assertThatStartsAreSentBy(() -> {
+			});
 		}
 
 	}
