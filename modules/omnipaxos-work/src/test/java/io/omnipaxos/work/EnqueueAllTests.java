@@ -139,11 +139,10 @@ class EnqueueAllTests {
 		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
 
 		// No command is applied during a query.
-		answer(WorkTable.TYPE.on(this.node)
-			.readLocal((table) -> answers.addAll(List.of("a", "b", "taken", "c", "b")
-				.stream()
-				.map((id) -> this.work.enqueue(id, Jobs::book, Booking.of(1)))
-				.toList())));
+		answer(table().readLocal((table) -> answers.addAll(List.of("a", "b", "taken", "c", "b")
+			.stream()
+			.map((id) -> this.work.enqueue(id, Jobs::book, Booking.of(1)))
+			.toList())));
 
 		assertThat(failureOf(answers.remove(2))).isInstanceOf(WorkRefusedException.class)
 			.hasMessageContaining("'taken' already, of measure");
@@ -168,7 +167,7 @@ class EnqueueAllTests {
 	/** The first start gets no answer, because a query holds the thread of the state. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void assertThatStartsAreSentBy(Runnable action) {
-		Replicated<WorkTable> table = WorkTable.TYPE.on(this.node);
+		Replicated<WorkTable> table = table();
 		answer(this.work.pause("measure"));
 		CompletableFuture<Boolean> blocked = new CompletableFuture<>();
 		CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -229,6 +228,15 @@ class EnqueueAllTests {
 
 		new ArchiveCommand.Evict(Map.of("a", table.work("a").revision()), false).applyTo(table, at);
 		assertThat(all.applyTo(table, at).get(0).toException()).isInstanceOf(NotLoadedException.class);
+	}
+
+	@SuppressWarnings("unchecked")
+	private Replicated<WorkTable> table() {
+		return (Replicated<WorkTable>) Replicated.allOn(this.node)
+			.stream()
+			.filter((state) -> state.log().name().equals(this.log.name()))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	private static Enqueue item(String id, String method) {
