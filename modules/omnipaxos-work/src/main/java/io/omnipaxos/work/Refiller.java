@@ -1,5 +1,6 @@
 package io.omnipaxos.work;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,9 @@ final class Refiller {
 	/** Many keys may need more works at the same time, so each gets few. */
 	private static final int FOR_A_KEY = KeyLimits.LONG_QUEUE / 2;
 
+	/** A key that has asked for works will probably ask for more within this time. */
+	private static final Duration WANTED_AGAIN = Duration.ofSeconds(2);
+
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
@@ -42,6 +46,8 @@ final class Refiller {
 	private final Map<String, Long> added = new ConcurrentHashMap<>();
 
 	private final RareWarning warning = new RareWarning();
+
+	private long wantedUntil = System.nanoTime();
 
 	Refiller(Replicated<WorkTable> table, Setup setup, Lookups lookups) {
 		this.lookups = lookups;
@@ -115,8 +121,9 @@ final class Refiller {
 
 	private boolean loadWanted(List<String> ids, Shares shares) {
 		if (ids.isEmpty()) {
-			return false;
+			return System.nanoTime() - this.wantedUntil < 0;
 		}
+		this.wantedUntil = System.nanoTime() + WANTED_AGAIN.toNanos();
 		long seen = evictions();
 		List<Head> heads = this.lookups.quick.call((rows) -> rows.heads(ids)).join();
 		Map<String, Head> byId = heads.stream().collect(Collectors.toMap(Head::id, (head) -> head));
