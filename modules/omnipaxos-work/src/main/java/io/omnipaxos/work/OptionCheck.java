@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.omnipaxos.work.Options.Setting;
 import io.omnipaxos.work.StepRules.Call;
 import io.omnipaxos.work.StepRules.Verb;
 import org.jspecify.annotations.Nullable;
@@ -68,26 +69,8 @@ final class OptionCheck {
 	synchronized Set<String> ignored() {
 		return this.seen.stream()
 			.filter((setting) -> !this.applied.contains(setting))
-			.map((setting) -> setting.option)
+			.map(Setting::option)
 			.collect(Collectors.toCollection(TreeSet::new));
-	}
-
-	/** One call that has set an option. It equals no other call. */
-	static final class Setting {
-
-		private final String option;
-
-		private final boolean forBranches;
-
-		Setting(String option, boolean forBranches) {
-			this.option = option;
-			this.forBranches = forBranches;
-		}
-
-		boolean isForBranches() {
-			return this.forBranches;
-		}
-
 	}
 
 }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.Backoff;
-import io.omnipaxos.work.OptionCheck.Setting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +107,28 @@ record Options(int attempts, List<Class<? extends Throwable>> fatal, Backoff pau
 	interface Source {
 
 		Options options();
+
+	}
+
+	/** One call that has set an option. It equals no other call. */
+	static final class Setting {
+
+		private final String option;
+
+		private final boolean forBranches;
+
+		Setting(String option, boolean forBranches) {
+			this.option = option;
+			this.forBranches = forBranches;
+		}
+
+		String option() {
+			return this.option;
+		}
+
+		boolean isForBranches() {
+			return this.forBranches;
+		}
 
 	}
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.omnipaxos.work.OptionCheck.Setting;
+import io.omnipaxos.work.Options.Setting;
 import org.jspecify.annotations.Nullable;
 
 /** Where a method calls its {@link Steps}: in its body, or in one of its branches. */
