@@ -115,6 +115,7 @@ class ModuleRulesTests {
 	 * other classes outside of these do.
 	 */
 	private static final String ENTRY = "io\\.omnipaxos\\.(core\\.OmniPaxos|node\\.(OmniPaxos(Config|Node)|ManagedNode)"
+			+ "|work\\.(WorkRunner|TestSteps|WorkSchedule|RetryAfterException|StepFailedException)"
 			+ "|http\\.(PeerStreams|PeerStreamServlet|PeerStreamHandler|PeerStreamServer|PeerStreamValve))(\\$.*)?";
 
 	/**
@@ -219,7 +220,7 @@ class ModuleRulesTests {
 			.resideOutsideOfPackages("io.omnipaxos.support..", "io.omnipaxos.test..", "io.omnipaxos.playground..",
 					"io.omnipaxos.simulation..")
 			.and()
-			.doNotHaveFullyQualifiedName("io.omnipaxos.work.TableConnection")
+			.doNotHaveFullyQualifiedName("io.omnipaxos.work.internal.archive.TableConnection")
 			.should(callConstructorWhere(target(owner(assignableTo(ThreadPoolExecutor.class)))))
 			.orShould(callMethodWhere(target(owner(type(Executors.class))).and(target(nameMatching("new.*")))))
 			.allowEmptyShould(true)
@@ -233,7 +234,23 @@ class ModuleRulesTests {
 			.should()
 			.beFreeOfCycles()
 			.ignoreDependency(nameMatching(ENTRY), alwaysTrue())
+			.ignoreDependency(alwaysTrue(), resideInAnyPackage("io.omnipaxos.work.internal.previous"))
 			.check(Project.classesOf(module));
+	}
+
+	@Test
+	void thePackagesOfWorkflowsOnlyUseEarlierOnes() {
+		List<String> order = Stream
+			.of("base", "data", "state", "method", "view", "heap", "archive", "run", "client", "worker")
+			.map("io.omnipaxos.work.internal."::concat)
+			.toList();
+		for (int next = 1; next < order.size(); next++) {
+			noClasses().that()
+				.resideInAPackage(order.get(next - 1))
+				.should(dependOnClassesThat(
+						resideInAnyPackage(order.subList(next, order.size()).toArray(String[]::new))))
+				.check(Project.classesOf("omnipaxos-work"));
+		}
 	}
 
 	/** On the module path, Java refuses two jars that have the same package. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
+import io.omnipaxos.work.internal.base.Pauses;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.util.List;
 
+import io.omnipaxos.work.internal.base.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**

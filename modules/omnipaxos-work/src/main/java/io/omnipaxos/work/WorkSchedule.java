@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
+import io.omnipaxos.work.internal.base.Pauses;
+
 /**
  * The times at which a {@link WorkRunner} starts a method. With Spring, use {@code @Cron}
  * instead.

@@ -8,10 +8,8 @@
  * process has certainly ended. Whatever a run reports names its turn, and is ignored if
  * the work has got another one since.
  * <p>
- * Inside this package, a workflow is called a work. Each {@code WorkCommand} changes the
- * table. A {@code Session} runs what its node is given: a {@code Run} calls the method,
- * and its {@code Journal} decides whether a step may begin. On a shared database, works
- * that have ended or wait for long leave the heap: begin with {@code Archive}.
+ * The packages below {@code internal} call a workflow a work. {@code docs/inside/jobs.md}
+ * has their order.
  */
 @NullMarked
 package io.omnipaxos.work;

@@ -14,9 +14,21 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
-import io.omnipaxos.work.TimerCommand.Wake;
-import io.omnipaxos.work.WorkCommand.Next;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.method.BeanMethod;
+import io.omnipaxos.work.internal.run.Host;
+import io.omnipaxos.work.internal.run.Journal;
+import io.omnipaxos.work.internal.run.Run;
+import io.omnipaxos.work.internal.run.Runs;
+import io.omnipaxos.work.internal.run.Snapshot;
+import io.omnipaxos.work.internal.state.RunCommand;
+import io.omnipaxos.work.internal.state.TimerCommand.Wake;
+import io.omnipaxos.work.internal.state.UserCommand;
+import io.omnipaxos.work.internal.state.Work;
+import io.omnipaxos.work.internal.state.WorkCommand.Next;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.Worker;
+import io.omnipaxos.work.internal.state.WorkerCommand;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;

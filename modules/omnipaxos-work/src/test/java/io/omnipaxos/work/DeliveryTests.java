@@ -10,6 +10,10 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.base.Values;
+import io.omnipaxos.work.internal.client.Deliveries;
+import io.omnipaxos.work.internal.state.UserCommand;
+import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.omnipaxos.work.Orders.Order;
 import io.omnipaxos.work.Orders.Receipt;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.client.DefaultDurableWork;
 import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
 import org.junit.jupiter.api.AfterAll;

@@ -21,7 +21,7 @@ class FamilyTests {
 
 	private static final int SEEDS = Integer.getInteger("omnipaxos.families", 20);
 
-	private static final Logger logger = (Logger) LoggerFactory.getLogger(Work.class.getPackageName());
+	private static final Logger logger = (Logger) LoggerFactory.getLogger(Steps.class.getPackageName());
 
 	/** Thousands of steps fail. */
 	@BeforeAll

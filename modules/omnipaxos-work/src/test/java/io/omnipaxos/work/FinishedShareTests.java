@@ -8,10 +8,15 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Applied;
-import io.omnipaxos.work.RunCommand.End;
-import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
-import io.omnipaxos.work.WorkerCommand.Join;
+import io.omnipaxos.work.internal.base.JobIds;
+import io.omnipaxos.work.internal.data.Retention;
+import io.omnipaxos.work.internal.heap.FinishedShare;
+import io.omnipaxos.work.internal.state.RunCommand.End;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
+import io.omnipaxos.work.internal.state.WorkCommand;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand.Join;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

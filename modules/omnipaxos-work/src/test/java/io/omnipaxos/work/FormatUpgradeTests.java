@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;

@@ -14,6 +14,7 @@ import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

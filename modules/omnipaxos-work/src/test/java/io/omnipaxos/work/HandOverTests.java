@@ -13,6 +13,8 @@ import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.base.Threads;
+import io.omnipaxos.work.internal.state.WorkTable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.state.Stuck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,8 @@ import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.MethodRow;
+import io.omnipaxos.work.internal.heap.Shares;
+import io.omnipaxos.work.internal.state.KeyLimits;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

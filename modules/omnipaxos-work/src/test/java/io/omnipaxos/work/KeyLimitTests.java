@@ -9,7 +9,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.omnipaxos.work.WorkStatus.State;
-import io.omnipaxos.work.WorkerCommand.LimitKeys;
+import io.omnipaxos.work.internal.base.Values;
+import io.omnipaxos.work.internal.client.DefaultDurableWork;
+import io.omnipaxos.work.internal.client.Inspector;
+import io.omnipaxos.work.internal.method.BeanMethod;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.base.Threads;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A method with steps of every kind, and what it has done outside of the cluster. */
-class Orders {
+public class Orders {
 
 	/** What was done, on whichever node. */
 	final List<String> done;
@@ -49,9 +49,9 @@ class Orders {
 		return name + "!";
 	}
 
-	record Order(List<String> items, int price) {
+	public record Order(List<String> items, int price) {
 
-		static final Order BOOKS = new Order(List.of("book", "pen"), 30);
+		public static final Order BOOKS = new Order(List.of("book", "pen"), 30);
 
 	}
 

@@ -2,6 +2,9 @@ package io.omnipaxos.work;
 
 import java.util.Arrays;
 
+import io.omnipaxos.work.internal.base.Values;
+import io.omnipaxos.work.internal.method.BeanMethod;
+
 /**
  * A bean whose class is a release of its own. Otherwise, all classes in a directory or
  * JAR file are one release.

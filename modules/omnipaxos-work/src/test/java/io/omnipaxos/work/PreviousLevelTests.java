@@ -12,6 +12,7 @@ import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.MethodRow;
+import io.omnipaxos.work.internal.previous.Permits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.client.DefaultDurableWork;
+import io.omnipaxos.work.internal.client.Inspector;
+import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.state.Work;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.data.Turns;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

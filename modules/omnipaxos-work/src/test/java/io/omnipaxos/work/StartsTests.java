@@ -14,10 +14,16 @@ import java.util.stream.IntStream;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.state.Applied;
-import io.omnipaxos.work.UserCommand.Enqueue;
-import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.DeferredStarts;
+import io.omnipaxos.work.internal.base.JobIds;
+import io.omnipaxos.work.internal.base.Values;
+import io.omnipaxos.work.internal.state.Archive;
+import io.omnipaxos.work.internal.state.UserCommand;
+import io.omnipaxos.work.internal.state.UserCommand.Enqueue;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.Worker;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

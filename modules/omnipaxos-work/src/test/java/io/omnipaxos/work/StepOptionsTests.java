@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import io.omnipaxos.node.Backoff;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.data.Step;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

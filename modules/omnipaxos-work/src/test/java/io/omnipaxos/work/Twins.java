@@ -20,30 +20,47 @@ import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
-import io.omnipaxos.work.ArchiveCommand.Evict;
-import io.omnipaxos.work.ArchiveCommand.EvictFailing;
-import io.omnipaxos.work.ArchiveCommand.Load;
-import io.omnipaxos.work.ArchiveCommand.UseTable;
-import io.omnipaxos.work.Diagnosis.Group;
-import io.omnipaxos.work.RoomCommand.AwaitRoom;
-import io.omnipaxos.work.RoomCommand.OfferRoom;
-import io.omnipaxos.work.RowCounts.Fault;
-import io.omnipaxos.work.RunCommand.Call;
-import io.omnipaxos.work.RunCommand.End;
-import io.omnipaxos.work.RunCommand.Pause;
-import io.omnipaxos.work.RunCommand.SetDeadline;
-import io.omnipaxos.work.RunCommand.Store;
-import io.omnipaxos.work.Step.Kind;
-import io.omnipaxos.work.UserCommand.Answer;
-import io.omnipaxos.work.UserCommand.Cancel;
-import io.omnipaxos.work.UserCommand.PauseMethod;
-import io.omnipaxos.work.UserCommand.Retry;
-import io.omnipaxos.work.UserCommand.Start;
 import io.omnipaxos.work.WorkStatus.State;
-import io.omnipaxos.work.WorkerCommand.Join;
-import io.omnipaxos.work.WorkerCommand.Leave;
-import io.omnipaxos.work.WorkerCommand.LimitKeys;
-import io.omnipaxos.work.WorkerCommand.RaiseLevel;
+import io.omnipaxos.work.internal.archive.Evictor;
+import io.omnipaxos.work.internal.base.Failure;
+import io.omnipaxos.work.internal.data.Incident;
+import io.omnipaxos.work.internal.data.StackTrace;
+import io.omnipaxos.work.internal.data.Step;
+import io.omnipaxos.work.internal.data.Step.Kind;
+import io.omnipaxos.work.internal.state.Archive;
+import io.omnipaxos.work.internal.state.ArchiveCommand.Evict;
+import io.omnipaxos.work.internal.state.ArchiveCommand.EvictFailing;
+import io.omnipaxos.work.internal.state.ArchiveCommand.Load;
+import io.omnipaxos.work.internal.state.ArchiveCommand.UseTable;
+import io.omnipaxos.work.internal.state.Levels;
+import io.omnipaxos.work.internal.state.Report;
+import io.omnipaxos.work.internal.state.RoomCommand.AwaitRoom;
+import io.omnipaxos.work.internal.state.RoomCommand.OfferRoom;
+import io.omnipaxos.work.internal.state.RowCounts.Fault;
+import io.omnipaxos.work.internal.state.RunCommand.Call;
+import io.omnipaxos.work.internal.state.RunCommand.End;
+import io.omnipaxos.work.internal.state.RunCommand.Pause;
+import io.omnipaxos.work.internal.state.RunCommand.SetDeadline;
+import io.omnipaxos.work.internal.state.RunCommand.Store;
+import io.omnipaxos.work.internal.state.StoredWork;
+import io.omnipaxos.work.internal.state.TimerCommand;
+import io.omnipaxos.work.internal.state.UserCommand.Answer;
+import io.omnipaxos.work.internal.state.UserCommand.Cancel;
+import io.omnipaxos.work.internal.state.UserCommand.PauseMethod;
+import io.omnipaxos.work.internal.state.UserCommand.Retry;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
+import io.omnipaxos.work.internal.state.Work;
+import io.omnipaxos.work.internal.state.WorkCommand;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand.Join;
+import io.omnipaxos.work.internal.state.WorkerCommand.Leave;
+import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
+import io.omnipaxos.work.internal.state.WorkerCommand.RaiseLevel;
+import io.omnipaxos.work.internal.view.Diagnosis;
+import io.omnipaxos.work.internal.view.Diagnosis.Group;
+import io.omnipaxos.work.internal.view.Queues;
+import io.omnipaxos.work.internal.view.Reports;
+import io.omnipaxos.work.internal.view.RowReports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -327,7 +344,7 @@ final class Twins {
 					&& this.table.work(wake.id()).waiting().noneMatch((step) -> step.getKey().equals(wake.name()));
 		}
 
-		/** Does what {@link Refiller} does, but leaves the queued works in the table. */
+		/** Does what {@code Refiller} does, but leaves the queued works in the table. */
 		void catchUp(long until) {
 			loadAll((row) -> row.head().place() <= until && !row.head().state().equals(StoredWork.QUEUED));
 			Archive archive = Objects.requireNonNull(this.table.archive);

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.objects.internal.json.JsonCodec;
+import io.omnipaxos.work.internal.base.Values;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.annotation.JsonDeserialize;

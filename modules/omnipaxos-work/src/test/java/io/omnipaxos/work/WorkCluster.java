@@ -42,12 +42,15 @@ import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.heap.Shares;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Three nodes in this process, with a time that can be moved. */
-final class WorkCluster implements AutoCloseable {
+public final class WorkCluster implements AutoCloseable {
 
 	/** For tests that wait for its end. A busy machine may pause for a second. */
 	static final Duration SHORT_LEASE = Duration.ofSeconds(2);
@@ -84,7 +87,7 @@ final class WorkCluster implements AutoCloseable {
 	private final AtomicReferenceArray<Duration> ahead = new AtomicReferenceArray<>(NODES);
 
 	/** Starts nodes that share their beans. */
-	WorkCluster(Object... beans) {
+	public WorkCluster(Object... beans) {
 		this((node) -> List.of(beans));
 	}
 
@@ -170,7 +173,7 @@ final class WorkCluster implements AutoCloseable {
 		heal();
 	}
 
-	static NodeId pid(int index) {
+	public static NodeId pid(int index) {
 		return new NodeId(index + 1);
 	}
 
@@ -183,7 +186,7 @@ final class WorkCluster implements AutoCloseable {
 	}
 
 	/** Returns the works on a node, the first of which is zero. */
-	DurableWork work(int node) {
+	public DurableWork work(int node) {
 		return this.runners.get(node).work();
 	}
 
@@ -191,7 +194,7 @@ final class WorkCluster implements AutoCloseable {
 		return this.nodes.get(node);
 	}
 
-	WorkRunner runner(int node) {
+	public WorkRunner runner(int node) {
 		return this.runners.get(node);
 	}
 
@@ -319,11 +322,11 @@ final class WorkCluster implements AutoCloseable {
 			.orElseThrow();
 	}
 
-	static ConditionFactory patiently() {
+	public static ConditionFactory patiently() {
 		return Awaitility.await().pollInterval(Duration.ofMillis(20));
 	}
 
-	static <T> T answer(CompletableFuture<T> future) {
+	public static <T> T answer(CompletableFuture<T> future) {
 		return future.orTimeout(Patience.SECONDS, TimeUnit.SECONDS).join();
 	}
 

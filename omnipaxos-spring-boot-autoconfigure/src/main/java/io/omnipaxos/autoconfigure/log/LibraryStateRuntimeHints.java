@@ -16,11 +16,11 @@ import org.springframework.util.ClassUtils;
 class LibraryStateRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<String> STATES = List.of("io.omnipaxos.node.lock.LockTable",
-			"io.omnipaxos.spring.integration.MetadataTable", "io.omnipaxos.work.WorkTable");
+			"io.omnipaxos.spring.integration.MetadataTable", "io.omnipaxos.work.internal.state.WorkTable");
 
 	/** Commands and events that are not nested in their state. */
-	private static final List<String> PARTS = List.of("io.omnipaxos.work.RunCommand", "io.omnipaxos.work.WorkerCommand",
-			"io.omnipaxos.work.UserCommand", "io.omnipaxos.work.TimerCommand", "io.omnipaxos.work.WorkEvent");
+	private static final List<String> PARTS = List.of("io.omnipaxos.work.internal.state.WorkCommand",
+			"io.omnipaxos.work.internal.data.WorkEvent");
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
@@ -33,9 +33,17 @@ class LibraryStateRuntimeHints implements RuntimeHintsRegistrar {
 			}
 		}
 		for (String name : PARTS) {
-			for (Class<?> part : ClassUtils.resolveClassName(name, classLoader).getPermittedSubclasses()) {
-				states.registerCommand(part);
-			}
+			registerAll(ClassUtils.resolveClassName(name, classLoader), states);
+		}
+	}
+
+	private static void registerAll(Class<?> type, StateHints states) {
+		if (!type.isSealed()) {
+			states.registerCommand(type);
+			return;
+		}
+		for (Class<?> part : type.getPermittedSubclasses()) {
+			registerAll(part, states);
 		}
 	}
 

@@ -1,0 +1,167 @@
+package io.omnipaxos.work.internal.base;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.support.internal.threads.Pools;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Threads for the application's code. None of them serves two works, so that no
+ * thread-local value passes from one to another.
+ */
+public final class Threads {
+
+	private static final int VIRTUAL = 10_000;
+
+	private static final int PLATFORM = 200;
+
+	/** Branches that wait on platform threads, in addition to those that run. */
+	private static final int PLATFORM_WAITING = 500;
+
+	private static final String NAME = "omnipaxos-work-";
+
+	private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+	private final Factories platform = new Factories(DaemonThread.detached(NAME + "thread"),
+			DaemonThread.named(NAME + "thread"), PLATFORM);
+
+	/**
+	 * Platform threads, because steps that compute may occupy all carriers of virtual
+	 * ones. It adds threads while these wait for futures: a thread for each of thousands
+	 * of callbacks would keep the node from everything else.
+	 */
+	private final Executor callbacks = new ForkJoinPool(PLATFORM, (pool) -> {
+		ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+		thread.setName(NAME + "callback");
+		thread.setContextClassLoader(this.loader);
+		return thread;
+	}, null, true);
+
+	private final AtomicInteger branches = new AtomicInteger();
+
+	private final AtomicInteger waiting = new AtomicInteger();
+
+	private volatile Factories factories = virtualOrPlatform();
+
+	/** Chooses virtual threads if there are any, or platform threads. */
+	public void useVirtual(boolean virtual) {
+		this.factories = virtual ? virtualOrPlatform() : this.platform;
+	}
+
+	private Factories virtualOrPlatform() {
+		try {
+			return new Factories(virtual(false), virtual(true), VIRTUAL);
+		}
+		catch (ReflectiveOperationException ex) {
+			return this.platform;
+		}
+	}
+
+	private static ThreadFactory virtual(boolean inheriting) throws ReflectiveOperationException {
+		Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+		Class<?> type = Class.forName("java.lang.Thread$Builder");
+		type.getMethod("name", String.class, long.class).invoke(builder, NAME, 0);
+		type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, inheriting);
+		return (ThreadFactory) type.getMethod("factory").invoke(builder);
+	}
+
+	/** Returns how many works run at the same time, and how many branches of them. */
+	public int atOnce() {
+		return this.factories.atOnce();
+	}
+
+	/** Returns what completes the futures of users, whose callbacks may wait. */
+	public Executor callbacks() {
+		return this.callbacks;
+	}
+
+	/** Starts a thread for a run, which inherits nothing. */
+	public void startRun(Runnable run) {
+		start(this.factories.runs(), run);
+	}
+
+	/** Starts a thread that does not have to wait for steps that compute. */
+	public void startUrgent(Runnable task) {
+		start(this.platform.runs(), task);
+	}
+
+	/** Starts a further thread for the step that calls this. */
+	public Thread startHelper(Runnable task) {
+		return start(this.factories.helpers(), task);
+	}
+
+	/**
+	 * Returns threads for the branches of one run. They are used again, because thousands
+	 * of short branches may follow each other, so they inherit nothing.
+	 */
+	public ExecutorService forBranches() {
+		return Pools.elastic((task) -> create(this.factories.runs(), task), Duration.ofSeconds(1));
+	}
+
+	/**
+	 * Runs branches on one of the threads of their run.
+	 * @param urgent whether they may exceed the limit
+	 * @return future of their end, or {@code null} if this node runs too many
+	 */
+	public @Nullable CompletableFuture<Void> startBranch(ExecutorService ofRun, boolean urgent, Runnable task) {
+		if (this.branches.incrementAndGet() > atOnce() && !urgent) {
+			this.branches.decrementAndGet();
+			return null;
+		}
+		try {
+			return CompletableFuture.runAsync(task, ofRun)
+				.whenComplete((nothing, failure) -> this.branches.decrementAndGet());
+		}
+		catch (OutOfMemoryError ex) {
+			this.branches.decrementAndGet();
+			return null;
+		}
+	}
+
+	/**
+	 * Returns whether the calling branch may keep its thread while it waits. If so, it
+	 * does not count as running until it calls {@link #endWait}.
+	 */
+	public boolean beginWait() {
+		if (this.waiting.incrementAndGet() > Math.max(atOnce(), PLATFORM_WAITING)) {
+			this.waiting.decrementAndGet();
+			return false;
+		}
+		this.branches.decrementAndGet();
+		return true;
+	}
+
+	public void endWait() {
+		this.branches.incrementAndGet();
+		this.waiting.decrementAndGet();
+	}
+
+	private Thread start(ThreadFactory factory, Runnable task) {
+		Thread thread = create(factory, task);
+		thread.start();
+		return thread;
+	}
+
+	private Thread create(ThreadFactory factory, Runnable task) {
+		Thread thread = factory.newThread(task);
+		thread.setContextClassLoader(this.loader);
+		return thread;
+	}
+
+	/**
+	 * One kind of threads.
+	 *
+	 * @param helpers these inherit the inheritable thread-local values of their caller
+	 */
+	private record Factories(ThreadFactory runs, ThreadFactory helpers, int atOnce) {
+	}
+
+}

@@ -1,0 +1,154 @@
+package io.omnipaxos.work.internal.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.core.OverloadedException;
+import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.work.WorkRefusedException;
+import io.omnipaxos.work.internal.base.Portions;
+import io.omnipaxos.work.internal.heap.Admission;
+import io.omnipaxos.work.internal.method.BeanMethod;
+import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.state.Levels;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Submits the starts of a transaction in portions, because all at once could exceed what
+ * a log lets wait. One thread at a time works on it.
+ */
+final class CommittedStarts {
+
+	private static final Logger logger = LoggerFactory.getLogger(CommittedStarts.class);
+
+	/**
+	 * Beyond this percentage of its fixed limits, the table may refuse a part of a
+	 * portion.
+	 */
+	private static final int NEAR_LIMITS = 95;
+
+	private final DefaultDurableWork work;
+
+	private final Starts starts;
+
+	private final Setup setup;
+
+	private final Calls calls;
+
+	private final Admission admission;
+
+	/** Whether they have rows, so that those that fail are repeated. */
+	private final boolean stored;
+
+	private final int level = Levels.ofCaller(Levels.COMMITTED_START);
+
+	private final StartOrder order = new StartOrder();
+
+	private final Queue<Pending> rest = new ArrayDeque<>();
+
+	private int withKeys;
+
+	CommittedStarts(DefaultDurableWork work, Starts starts, Setup setup, Admission admission, Calls calls,
+			boolean stored) {
+		this.admission = admission;
+		this.work = work;
+		this.starts = starts;
+		this.setup = setup;
+		this.calls = calls;
+		this.stored = stored;
+	}
+
+	/** Returns a future for each start, whose callbacks must not wait. Call it once. */
+	List<CompletableFuture<Void>> submit(List<String> texts) {
+		List<CompletableFuture<Void>> passed = texts.stream()
+			.map((text) -> CompletableFuture.completedFuture(text).thenApply(Start::parse).thenCompose(this::add))
+			.toList();
+		next();
+		return passed;
+	}
+
+	private CompletableFuture<Void> add(Start start) {
+		BeanMethod method = this.setup.methods.get(start.method());
+		if (method == null) {
+			throw new WorkRefusedException(
+					("The start of '%s' is left to a node that has the method %s. If it belongs to another application,"
+							+ " give each its own 'omnipaxos.cluster.name'")
+						.formatted(ForeignText.of(start.id()), start.method()));
+		}
+		this.withKeys += Integer.signum(method.keyLimit().most());
+		Pending pending = new Pending(start, new CompletableFuture<>());
+		this.rest.add(pending);
+		return pending.passed();
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void next() {
+		if (this.withKeys < 2) {
+			sendPortion(WorkflowTable.IDS_AT_ONCE);
+			return;
+		}
+		this.calls.forCaller(this.calls.readLocal((reports) -> reports.table().percentOfLimits()))
+			.whenComplete((percent, failure) -> sendPortion(
+					(failure == null && percent < NEAR_LIMITS) ? WorkflowTable.IDS_AT_ONCE : 1));
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void sendPortion(int most) {
+		List<CompletableFuture<?>> sent = this.starts.together(() -> sendFirst(most));
+		if (!this.rest.isEmpty()) {
+			this.calls.forCaller(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
+				.thenRun(this::next);
+		}
+	}
+
+	private List<CompletableFuture<?>> sendFirst(int most) {
+		List<CompletableFuture<?>> sent = new ArrayList<>();
+		long characters = 0;
+		boolean hasRoom = true;
+		while (!this.rest.isEmpty() && hasRoom && sent.size() < most && characters < Portions.BYTES) {
+			Pending pending = this.rest.remove();
+			characters += pending.start().argument().length();
+			hasRoom = !this.stored || this.admission.isBelow(this.level);
+			sent.add(send(pending.start(), hasRoom).handle((isNew, failure) -> (failure == null)
+					? pending.passed().complete(null) : pending.passed().completeExceptionally(failure)));
+		}
+		return sent;
+	}
+
+	private CompletableFuture<Boolean> send(Start start, boolean hasRoom) {
+		if (this.work.results().endedJobs.contains(start.id())) {
+			return CompletableFuture.completedFuture(false);
+		}
+		StartOrder among = this.stored ? this.order : new StartOrder();
+		return among.send(() -> CompletableFuture.completedFuture(start)
+			.thenCompose((same) -> hasRoom ? this.work.submit(start, among)
+					: this.work.repeat(start, this.admission::delayOfStart))
+			.exceptionallyCompose((failure) -> afterFailure(start, failure)));
+	}
+
+	/** The table refuses a start whose id is taken, or for which it has no room yet. */
+	private CompletableFuture<Boolean> afterFailure(Start start, Throwable failure) {
+		if (!(failure.getCause() instanceof WorkRefusedException refusal)) {
+			return CompletableFuture.failedFuture(failure);
+		}
+		return this.calls.readLocal(start.id(), (reports) -> reports.find(start.id()).isPresent())
+			.thenApply((taken) -> {
+				if (!taken) {
+					throw new OverloadedException(String.valueOf(refusal.getMessage()));
+				}
+				logger.error("A transaction has committed the start of {} with the id '{}', which a workflow of"
+						+ " another method has. It is not started", start.method(), ForeignText.of(start.id()));
+				return false;
+			});
+	}
+
+	private record Pending(Start start, CompletableFuture<Void> passed) {
+	}
+
+}

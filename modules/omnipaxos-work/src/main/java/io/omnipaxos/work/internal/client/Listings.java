@@ -1,0 +1,245 @@
+package io.omnipaxos.work.internal.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.omnipaxos.support.internal.shared.WorkflowRow;
+import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
+import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
+import io.omnipaxos.work.WorkFilter;
+import io.omnipaxos.work.WorkStatus;
+import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.archive.Lookups;
+import io.omnipaxos.work.internal.base.Portions;
+import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.state.Archive;
+import io.omnipaxos.work.internal.state.RowCounts.Fault;
+import io.omnipaxos.work.internal.state.StoredWork;
+import io.omnipaxos.work.internal.view.Diagnosis;
+import io.omnipaxos.work.internal.view.Diagnosis.Group;
+import io.omnipaxos.work.internal.view.Reports;
+import io.omnipaxos.work.internal.view.RowReports;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads many works, whether they are in the heap or in the database. The row of a work
+ * that is in the heap may be out of date, so the heap always decides. It reads in parts,
+ * because no command is applied while a query runs.
+ */
+public record Listings(Calls calls, Setup setup, Lookups lookups) {
+
+	/** Counting rows takes too long beyond this. */
+	private static final int MAX_COUNTED = 100_000;
+
+	/**
+	 * Returns what a query finds for each of the works that are still known, in order.
+	 */
+	public <R> CompletableFuture<List<R>> each(List<String> ids, BiFunction<Reports, String, Optional<R>> query) {
+		return inParts(Portions.of(ids, (id) -> 1, Long.MAX_VALUE), (part) -> {
+			Map<String, R> found = new HashMap<>();
+			return this.calls.readLocal((reports) -> {
+				part.stream()
+					.filter((id) -> reports.table().works().containsKey(id) && !reports.needsRow(id))
+					.forEach((id) -> query.apply(reports, id).ifPresent((result) -> found.put(id, result)));
+				return part.stream().filter(reports::needsRow).toList();
+			})
+				.thenCompose((rest) -> eachRow(rest,
+						(reports, id) -> query.apply(reports, id).map((result) -> Map.entry(id, result))))
+				.thenApply((stored) -> {
+					stored.forEach((one) -> found.put(one.getKey(), one.getValue()));
+					return part.stream().map(found::get).filter(Objects::nonNull).toList();
+				});
+		});
+	}
+
+	private <R> CompletableFuture<List<R>> eachRow(List<String> ids, BiFunction<Reports, String, Optional<R>> query) {
+		if (ids.isEmpty()) {
+			return CompletableFuture.completedFuture(List.of());
+		}
+		return ask((rows) -> rows.heads(ids))
+			.thenCompose((heads) -> inParts(Portions.of(heads, Head::length, 4 * Portions.BYTES),
+					(part) -> ask((rows) -> rows.rows(part.stream().map(Head::id).toList()))
+						.thenApply((found) -> found.stream().map(StoredWork::read).toList())
+						.thenCompose((found) -> this.calls.readLocal((real) -> found.stream()
+							.flatMap((row) -> query.apply(RowReports.on(real, row), row.id).stream())
+							.toList()))));
+	}
+
+	<T, R> CompletableFuture<List<R>> inParts(List<List<T>> parts,
+			Function<List<T>, CompletableFuture<List<R>>> action) {
+		List<R> results = new ArrayList<>();
+		CompletableFuture<?> done = CompletableFuture.completedFuture(results);
+		for (List<T> part : parts) {
+			done = done.thenCompose((before) -> this.calls.forCaller(action.apply(part))).thenAccept(results::addAll);
+		}
+		return done.thenApply((all) -> results);
+	}
+
+	private <R> CompletableFuture<R> ask(Function<WorkflowTable, R> query) {
+		return this.lookups.slow.call(query);
+	}
+
+	/**
+	 * Returns what selects the rows of a filter, one state each. The counts in the state
+	 * tell which ones are worth a query.
+	 * @param cause the {@linkplain Fault#cause cause} that they must have, if any
+	 */
+	static List<Selection> selections(Reports reports, WorkFilter filter, @Nullable String cause) {
+		Archive archive = reports.table().archive;
+		if (archive == null || archive.evictions() == 0) {
+			return List.of();
+		}
+		if (cause != null) {
+			return groups(reports, filter, cause)
+				.map((group) -> selection(filter.ofMethod(group.method()), group.rows()))
+				.toList();
+		}
+		List<Selection> selections = new ArrayList<>();
+		for (State state : statesOf(filter)) {
+			if (state == State.DONE || state == State.CANCELLED
+					|| methodsOf(archive, filter).anyMatch((method) -> archive.rows(method, state.name()) > 0)) {
+				selections.add(selection(filter, state.name()));
+			}
+			methodsOf(archive, filter).filter(
+					(method) -> archive.rows(method, StoredWork.QUEUED) > 0 && reports.stateOfQueued(method) == state)
+				.forEach((method) -> selections.add(selection(filter.ofMethod(method), StoredWork.QUEUED)));
+		}
+		return selections;
+	}
+
+	private static Stream<Group> groups(Reports reports, WorkFilter filter, String cause) {
+		return new Diagnosis(reports).stored()
+			.stream()
+			.filter((group) -> group.fault().cause().equals(cause) && selects(filter, group.method())
+					&& statesOf(filter).contains(group.state()));
+	}
+
+	private static Stream<String> methodsOf(Archive archive, WorkFilter filter) {
+		return archive.methods().stream().filter((method) -> selects(filter, method));
+	}
+
+	private static boolean selects(WorkFilter filter, String method) {
+		return filter.method() == null || method.equals(filter.method());
+	}
+
+	private static List<State> statesOf(WorkFilter filter) {
+		State state = filter.state();
+		return (state != null) ? List.of(state) : List.of(State.values());
+	}
+
+	/** Returns any of the works in a state. */
+	CompletableFuture<List<WorkStatus>> list(State state, int most) {
+		WorkFilter filter = WorkFilter.ALL.inState(state);
+		return this.calls
+			.readLocal((reports) -> Map.entry(reports.list(state, most), selections(reports, filter, null)))
+			.thenCompose((heap) -> (!heap.getValue().isEmpty() && heap.getKey().size() < most) ? page(filter, "", most)
+					: CompletableFuture.completedFuture(heap.getKey()));
+	}
+
+	/** Returns the works with the lowest ids after one. */
+	CompletableFuture<List<WorkStatus>> page(WorkFilter filter, String after, int most) {
+		return this.calls
+			.readLocal((reports) -> Map.entry(reports.page(filter, after, most), selections(reports, filter, null)))
+			.thenCompose((heap) -> heap.getValue().isEmpty() ? CompletableFuture.completedFuture(heap.getKey())
+					: eachOf((filter.state() != null) ? heap.getValue() : List.of(selection(filter, null)),
+							(one) -> stored(one, filter, null, after, most, new ArrayList<>()))
+						.thenCompose((stored) -> {
+							TreeSet<String> ids = new TreeSet<>();
+							stored.forEach((head) -> ids.add(head.id()));
+							heap.getKey().forEach((status) -> ids.add(status.id()));
+							return each(ids.stream().limit(most).toList(),
+									(reports, id) -> Optional.of(reports.status(id)));
+						}));
+	}
+
+	/** Runs a query for one selection after the other, and joins the results. */
+	<R> CompletableFuture<List<R>> eachOf(List<Selection> selections,
+			Function<Selection, CompletableFuture<List<R>>> query) {
+		return inParts(selections.stream().map(List::of).toList(), (one) -> query.apply(one.get(0)));
+	}
+
+	/** Adds selected rows in the order of their ids, until there are enough. */
+	CompletableFuture<List<Head>> stored(Selection selection, WorkFilter filter, @Nullable String cause, String after,
+			int enough, List<Head> found) {
+		int asked = Math.min(enough, WorkflowTable.IDS_AT_ONCE);
+		return ask((rows) -> rows.page(selection, after, asked))
+			.thenCompose((heads) -> current(heads, filter).thenCompose((current) -> withCause(current, cause))
+				.thenComposeAsync((current) -> {
+					found.addAll(current);
+					return (heads.size() < asked || found.size() >= enough) ? CompletableFuture.completedFuture(found)
+							: stored(selection, filter, cause, heads.get(asked - 1).id(), enough, found);
+				}, this.setup.threads.callbacks()));
+	}
+
+	/** Leaves out the works that have changed in the heap, and don't match any more. */
+	private CompletableFuture<List<Head>> current(List<Head> heads, WorkFilter filter) {
+		return this.calls.readLocal((reports) -> heads.stream()
+			.filter((head) -> !reports.table().works().containsKey(head.id()) || reports.matches(filter, head.id()))
+			.toList());
+	}
+
+	private CompletableFuture<List<Head>> withCause(List<Head> heads, @Nullable String cause) {
+		if (cause == null) {
+			return CompletableFuture.completedFuture(heads);
+		}
+		return each(heads.stream().map(Head::id).toList(),
+				(reports, id) -> Optional.of(id).filter((same) -> new Diagnosis(reports).hasCause(id, cause)))
+			.thenApply((ids) -> heads.stream().filter((head) -> ids.contains(head.id())).toList());
+	}
+
+	/**
+	 * Returns so many rows of each selection: those that were started last, or any with a
+	 * cause, which has no column.
+	 */
+	CompletableFuture<List<Head>> latest(List<Selection> selections, WorkFilter filter, @Nullable String cause,
+			int most) {
+		return eachOf(selections, (one) -> (cause != null) ? stored(one, filter, cause, "", most, new ArrayList<>())
+				: ask((rows) -> rows.latest(one, most)).thenCompose((heads) -> current(heads, filter)));
+	}
+
+	/**
+	 * Returns about how many of the selected works are not in the heap. Only a filter
+	 * that the state has no count for needs a query.
+	 */
+	CompletableFuture<Integer> countStored(List<Selection> selections, WorkFilter filter, @Nullable String cause) {
+		return this.calls.readLocal((reports) -> countOf(reports, filter, cause))
+			.thenCompose((known) -> known.isPresent() ? CompletableFuture.completedFuture(known.getAsInt()) : ask(
+					(rows) -> selections.stream().mapToInt((one) -> rows.count(one, MAX_COUNTED)).sum())
+				.thenCombine(this.calls.readLocal(
+						(reports) -> reports.ids(filter).filter((id) -> reports.table().work(id).isFinished()).count()),
+						(all, inHeap) -> (int) Math.max(0, all - inHeap)));
+	}
+
+	private static OptionalInt countOf(Reports reports, WorkFilter filter, @Nullable String cause) {
+		String method = filter.method();
+		State state = filter.state();
+		if (!filter.idPrefix().isEmpty() || filter.step() != null) {
+			return OptionalInt.empty();
+		}
+		if (cause != null) {
+			return OptionalInt.of(groups(reports, filter, cause).mapToInt(Group::works).sum());
+		}
+		if (method == null) {
+			return OptionalInt.of(statesOf(filter).stream().mapToInt(reports::countStored).sum());
+		}
+		return (state == null || state == State.DONE || state == State.CANCELLED) ? OptionalInt.empty()
+				: OptionalInt.of(reports.countStored(state, method));
+	}
+
+	/** Returns what a filter selects among the rows in a state, or in any. */
+	private static Selection selection(WorkFilter filter, @Nullable String state) {
+		return new Selection(state, filter.method(), filter.idPrefix(), filter.step());
+	}
+
+}

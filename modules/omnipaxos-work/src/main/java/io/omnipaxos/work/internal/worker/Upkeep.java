@@ -1,0 +1,163 @@
+package io.omnipaxos.work.internal.worker;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.previous.Rebalancer;
+import io.omnipaxos.work.internal.previous.Reprieves;
+import io.omnipaxos.work.internal.run.Attempt;
+import io.omnipaxos.work.internal.run.Journal;
+import io.omnipaxos.work.internal.run.Runs;
+import io.omnipaxos.work.internal.state.BacklogReport;
+import io.omnipaxos.work.internal.state.Work;
+import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.WorkerCommand.Limit;
+import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a worker does every second. None of it waits for the cluster. */
+public final class Upkeep {
+
+	private static final Logger logger = LoggerFactory.getLogger(Upkeep.class);
+
+	/** Results must not wait for the reports of thousands of slow steps. */
+	private static final int MAX_REPORTS = 200;
+
+	private final Replicated<WorkTable> table;
+
+	private final Setup setup;
+
+	private final Runs runs;
+
+	private final Chores chores;
+
+	private final long worker;
+
+	private final RunThreads threads;
+
+	private final Reprieves reprieves;
+
+	private final Rebalancer rebalancer;
+
+	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+	Upkeep(Replicated<WorkTable> table, Runs runs, Chores chores, long worker, RunThreads threads) {
+		this.table = table;
+		this.runs = runs;
+		this.chores = chores;
+		this.setup = runs.setup;
+		this.worker = worker;
+		this.threads = threads;
+		this.reprieves = new Reprieves(table, this.setup, worker);
+		this.rebalancer = new Rebalancer(table, this.setup, worker, threads);
+	}
+
+	/** Sets the limits of the methods of this node. */
+	public static CompletableFuture<Void> setLimits(Replicated<WorkTable> table, Setup setup) {
+		List<Limit> own = setup.offered().values().stream().map(setup.limits::limit).toList();
+		return table.read((works) -> own.stream().filter((limit) -> !limit.isSetIn(works)).toList())
+			.thenCompose((changed) -> CompletableFuture
+				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)))
+			.thenCompose((set) -> limitKeys(table, setup));
+	}
+
+	private static CompletableFuture<Void> limitKeys(Replicated<WorkTable> table, Setup setup) {
+		List<LimitKeys> own = setup.offered().values().stream().map(setup.limits::keyLimit).toList();
+		return table.readLocal((works) -> own.stream().filter((limit) -> !works.keyLimits.has(limit)).toList())
+			.thenCompose((changed) -> CompletableFuture
+				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)));
+	}
+
+	/** Does it, unless the previous turn is not over. */
+	void run() {
+		if (!this.last.isDone()) {
+			return;
+		}
+		List<CompletableFuture<?>> tasks = new ArrayList<>();
+		tasks.add(noticeCancellations());
+		tasks.add(explainQueues());
+		tasks.add(reportBacklog());
+		tasks.add(this.rebalancer.tick());
+		tasks.add(this.reprieves.update());
+		tasks.add(this.chores.tick(this.worker));
+		this.runs.inProgress.values()
+			.stream()
+			.flatMap((run) -> run.attempts.stream())
+			.takeWhile((attempt) -> tasks.size() < MAX_REPORTS)
+			.forEach((attempt) -> attempt.report((command) -> tasks.add(this.table.submit(command))));
+		this.last = CompletableFuture.allOf(tasks.toArray(CompletableFuture<?>[]::new))
+			.whenComplete((nothing, failure) -> {
+				if (failure != null) {
+					logger.debug("The cluster does not answer at the moment", failure);
+				}
+			});
+	}
+
+	private CompletableFuture<?> explainQueues() {
+		return this.table
+			.readLocal((works) -> this.setup.offered()
+				.keySet()
+				.stream()
+				.filter((method) -> works.hasQueued(method::equals) && works.isOpen(method))
+				.toList())
+			.thenAccept((queued) -> this.threads.explainQueues(queued::contains));
+	}
+
+	private CompletableFuture<?> reportBacklog() {
+		List<Ticket> first = this.threads.queued(1);
+		return this.table
+			.readLocal((works) -> Optional.of(backlog(works, first, this.runs.inProgress.values()))
+				.filter((report) -> report.isNeeded(works)))
+			.thenCompose((report) -> report.isPresent() ? this.table.submit(report.get().command())
+					: CompletableFuture.completedFuture(null));
+	}
+
+	/**
+	 * Describes this node.
+	 * @param first the first run of each method that waits for a thread
+	 * @param runs those that have one
+	 */
+	private BacklogReport backlog(WorkTable table, List<Ticket> first, Collection<Journal> runs) {
+		Map<String, Long> since = new HashMap<>();
+		Map<String, Integer> running = new HashMap<>();
+		first.forEach((ticket) -> since.put(ticket.method(), ticket.since()));
+		for (Journal run : runs) {
+			Work work = table.work(run.work.id(), run.turn);
+			if (work != null && run.isQueued()) {
+				since.merge(work.method, Math.max(work.since, run.stepReached), Math::min);
+			}
+			else if (work != null && !table.overdue().containsKey(run.work.id())) {
+				running.merge(work.method, 1, Integer::sum);
+			}
+		}
+		Map<String, BacklogReport.Backlog> methods = new TreeMap<>();
+		since.forEach((method, time) -> methods.put(method,
+				new BacklogReport.Backlog(running.getOrDefault(method, 0), time)));
+		return new BacklogReport(this.worker, methods);
+	}
+
+	/** Steps with a timeout are interrupted when their work is cancelled. */
+	private CompletableFuture<?> noticeCancellations() {
+		List<Journal> timed = this.runs.inProgress.values()
+			.stream()
+			.filter((run) -> !run.cancelled.isDone() && run.attempts.stream().anyMatch(Attempt::hasTimeout))
+			.toList();
+		if (timed.isEmpty()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.table.readLocal((works) -> timed.stream().filter((run) -> {
+			Work work = works.works().get(run.work.id());
+			return work != null && work.cancelling;
+		}).toList()).thenAccept((cancelled) -> cancelled.forEach(Journal::cancel));
+	}
+
+}
