@@ -28,7 +28,7 @@ public final class FormatLevel {
 	public static final String PROPERTY = "omnipaxos.cluster.format-level";
 
 	/** What the newest level brings, for the application log. */
-	private static final String BENEFITS = "lets a cancellation end a job that no instance can run,"
+	private static final String BENEFITS = "keeps the queues in the cluster, lets any waiting workflow leave the heap,"
 			+ " stores more kinds of events, and lets children and retried workflows keep the order of their key";
 
 	private static final Logger logger = LoggerFactory.getLogger(FormatLevel.class);
