@@ -70,6 +70,7 @@ class EnqueueAllTests {
 	private final Queue<Integer> calls = new ConcurrentLinkedQueue<>();
 
 	@AfterEach
+	@SuppressWarnings("FutureReturnValueIgnored")
 	void stop() {
 		this.runner.stop();
 		this.node.stop(Duration.ZERO);
@@ -162,6 +163,7 @@ class EnqueueAllTests {
 	}
 
 	@Test
+	@SuppressWarnings("FutureReturnValueIgnored")
 	void aRunnerThatStopsSendsTheStartsThatHaveGathered() {
 		start(FormatLevel.NEWEST);
 		assertThatStartsAreSentBy(this.runner::stop);

@@ -305,7 +305,7 @@ public final class Values {
 		}
 		Codecs codecs = (stored.mapper() == Mapper.THOROUGH) ? THOROUGH
 				: (this.own != null && stored.mapper() == Mapper.APPLICATION) ? this.own : codecs(type);
-		Object value = codecs.of(type).decode(json.getBytes(StandardCharsets.UTF_8), dropped::accept);
+		Object value = codecs.of(type).decode(json.getBytes(StandardCharsets.UTF_8), dropped);
 		// Jackson takes a number for the position of a constant.
 		if (value instanceof Enum<?> && stored.scalar().matches("\\d+")
 				&& !StoredJson.parse(codecs.write(type, value, false)).scalar().equals(stored.scalar())) {
