@@ -60,6 +60,9 @@ public final class Archive {
 	/** The highest position in any backlog so far. Absent below level 8. */
 	private @Nullable Long lastPosition;
 
+	/** The lowest one, once a work was taken back. */
+	private @Nullable Long firstPosition;
+
 	/** By the names of the methods. Absent below level 8. */
 	@NotCompared
 	private @Nullable Map<String, RowCounts> counts;
@@ -150,7 +153,9 @@ public final class Archive {
 	void added(WorkTable table, String id, Work work, Applied at) {
 		this.free.remove(id);
 		Backlog backlog = this.backlogs.get(work.method);
-		if (work.parent != null && !keepsOrderOfKey(table, work, backlog != null)) {
+		// In the backlog of an ancestor, further ancestors could fill the heap before the
+		// turn of a child.
+		if (work.parent != null && (table.level() < V0_1_0 || (backlog != null && Children.isRecursive(table, work)))) {
 			return;
 		}
 		if (backlog != null) {
@@ -174,12 +179,13 @@ public final class Archive {
 	}
 
 	/**
-	 * A child only waits in a backlog for the order of its key. It never waits in that of
-	 * an ancestor's method, where further ancestors could fill the heap before its turn.
+	 * Returns a position before all earlier ones. None is ever used twice: a work in the
+	 * heap keeps its old row, and a search that ends at that row would skip the other
+	 * one.
 	 */
-	private static boolean keepsOrderOfKey(WorkTable table, Work child, boolean methodHasBacklog) {
-		return table.level() >= V0_1_0 && table.keyLimits.digestOf(child) != null
-				&& !(methodHasBacklog && Children.isRecursive(table, child));
+	long previousPosition() {
+		this.firstPosition = (this.firstPosition != null) ? this.firstPosition - 1 : -1;
+		return this.firstPosition;
 	}
 
 	/**
@@ -196,7 +202,7 @@ public final class Archive {
 	/** A work that has failed has given up its place, too. */
 	void retried(WorkTable table, String id, Work work, Applied at) {
 		if (table.level() >= V0_1_0) {
-			restarted(table, id, work, at);
+			added(table, id, work, at);
 		}
 	}
 

@@ -113,10 +113,10 @@ public sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkC
 				.filter((id) -> Backlog.mayTakeBack(table, id, table.work(id)) && placeOf(table, id) >= this.place)
 				.sorted(Comparator.comparingLong((id) -> -placeOf(table, id)))
 				.toList();
-			if (table.archive != null && !ids.isEmpty()) {
-				Backlog backlog = table.archive.backlogs.computeIfAbsent(this.method,
-						(first) -> Backlog.after(at.index()));
-				ids.forEach((id) -> backlog.takeBack(table, id, at));
+			Archive archive = table.archive;
+			if (archive != null && !ids.isEmpty()) {
+				Backlog backlog = archive.backlogs.computeIfAbsent(this.method, (first) -> new Backlog());
+				ids.forEach((id) -> backlog.takeBack(table, id, archive.previousPosition(), at));
 			}
 			return null;
 		}

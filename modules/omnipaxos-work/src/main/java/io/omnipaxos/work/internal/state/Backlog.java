@@ -83,13 +83,14 @@ public final class Backlog {
 				&& !table.keyLimits.hasLimit(work.method) && table.isQueued(id, work);
 	}
 
-	/** Puts a work before all others. */
-	void takeBack(WorkTable table, String id, Applied at) {
+	/** Puts a work before all others, at a position that is lower than all so far. */
+	void takeBack(WorkTable table, String id, long position, Applied at) {
 		Work work = table.work(id);
 		table.dequeue(id, work);
 		table.touch(work, at);
 		work.place = null;
-		work.position = this.passed--;
+		work.position = position;
+		this.passed = position - 1;
 		this.since = work.queuedSince;
 		this.present.put(work.position, id);
 	}

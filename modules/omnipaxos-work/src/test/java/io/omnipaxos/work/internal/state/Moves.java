@@ -364,6 +364,15 @@ final class Moves {
 		if (counted != open) {
 			throw new AssertionError("Of %s works in progress, %s are counted".formatted(open, counted));
 		}
+		// A search may end at any row, and continues behind its place.
+		List<Long> places = this.rows.values()
+			.stream()
+			.filter((row) -> row.head().line().equals(new Line(Line.Kind.BACKLOG, METHOD).name()))
+			.map((row) -> row.head().place())
+			.toList();
+		if (Set.copyOf(places).size() < places.size()) {
+			throw new AssertionError("Two rows of the backlog have the same place: " + places);
+		}
 		while (!this.queued.isEmpty() && hasBegun(this.queued.get(0))) {
 			this.queued.remove(0);
 		}
