@@ -21,7 +21,7 @@ public final class TableUse {
 
 	private static final String USE = "useTable";
 
-	private static final String EVICT = "evict";
+	private static final List<String> EVICTIONS = List.of("evict", "evictFailing");
 
 	/** No text in a snapshot has this, because its quotes would be escaped. */
 	private static final String ARCHIVE = "\"archive\":{\"evictions\":";
@@ -55,7 +55,8 @@ public final class TableUse {
 			if (this.watching && entry instanceof Entry.Command command) {
 				byte[] bytes = command.payload().array();
 				this.used ^= StateFormat.submits(bytes, this.used ? LEAVE : USE);
-				this.evicted = this.used && (this.evicted || StateFormat.submits(bytes, EVICT));
+				this.evicted = this.used
+						&& (this.evicted || EVICTIONS.stream().anyMatch((name) -> StateFormat.submits(bytes, name)));
 			}
 		}
 	}

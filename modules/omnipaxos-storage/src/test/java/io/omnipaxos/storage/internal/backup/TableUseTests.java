@@ -1,9 +1,17 @@
 package io.omnipaxos.storage.internal.backup;
 
+import java.util.List;
+
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.copy.StateFormat;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +37,16 @@ class TableUseTests {
 		assertThat(read(WorkflowTable.LOG, "{\"works\":{\"archive\":{\"method\":\"a\"}},\"archive\":null}").isUsed())
 			.isFalse();
 		assertThat(read("orders", WITH_ARCHIVE).isUsed()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "evict", "evictFailing" })
+	void anEvictionAfterTheSnapshotCounts(String command) {
+		TableUse use = read(WorkflowTable.LOG, WITH_ARCHIVE.replace('3', '0'));
+		use.entries(List.of(new Entry.Command(new ProposalId(new NodeId(1), 1, 1),
+				Payload.of(StateFormat.submission(1, command, "{}")))));
+
+		assertThat(use.hasEvicted()).isTrue();
 	}
 
 	private static TableUse read(String log, String... pieces) {
