@@ -64,6 +64,8 @@ public final class RunThreads {
 	/** The methods of which the log has said that their jobs are queued. */
 	private final Set<String> explained = new HashSet<>();
 
+	private boolean stopping;
+
 	private boolean closed;
 
 	RunThreads(Runs node, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure, Runnable onFinish) {
@@ -231,7 +233,9 @@ public final class RunThreads {
 
 	/** Returns the runs that are to go back to the state, until the caller ends them. */
 	synchronized List<Ticket> surplus() {
-		this.returning.addAll(this.dispatcher.surplus());
+		if (!this.stopping) {
+			this.returning.addAll(this.dispatcher.surplus());
+		}
 		return List.copyOf(this.returning);
 	}
 
@@ -289,8 +293,17 @@ public final class RunThreads {
 		return dropped;
 	}
 
-	/** Waits for the end of the present runs. */
+	/**
+	 * Waits for the end of the present runs. None waits for its return any more, because
+	 * the cluster may never answer.
+	 */
 	void await() {
+		List<Ticket> dropped;
+		synchronized (this) {
+			this.stopping = true;
+			dropped = List.copyOf(this.returning);
+		}
+		dropped.forEach((run) -> end(run, null));
 		CompletableFuture.allOf(this.runs.values().toArray(CompletableFuture<?>[]::new)).join();
 	}
 

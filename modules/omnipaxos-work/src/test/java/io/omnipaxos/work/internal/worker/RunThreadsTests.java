@@ -6,7 +6,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 
+import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.run.Runs;
 import org.junit.jupiter.api.Test;
@@ -60,6 +62,18 @@ class RunThreadsTests {
 		queue.await();
 		assertThat(this.events).containsExactly("1 begins", "2 begins", "2 ends");
 		end(1).complete(null);
+	}
+
+	@Test
+	void aNodeThatStopsDoesNotWaitUntilTheClusterHasTakenRunsBack() {
+		this.runs.setup.threads.useVirtual(false);
+		RunThreads queue = queue();
+		int threads = this.runs.setup.threads.atOnce();
+		IntStream.rangeClosed(0, threads).forEach((run) -> queue.add(new Ticket("w" + run, 1, "method", 0, 0), false));
+		patiently().until(() -> queue.surplus().size() == 1);
+		end(1).complete(null);
+
+		assertThat(CompletableFuture.runAsync(queue::await)).succeedsWithin(Patience.LIMIT);
 	}
 
 	private void assertThatSecondWaitsForFirst(RunThreads queue) {
