@@ -16,7 +16,6 @@ import io.omnipaxos.work.internal.state.Children;
 import io.omnipaxos.work.internal.state.Levels;
 import io.omnipaxos.work.internal.state.Line;
 import io.omnipaxos.work.internal.state.Line.Kind;
-import io.omnipaxos.work.internal.state.RowCounts;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
 
@@ -68,10 +67,7 @@ final class Lines {
 			}
 		});
 		if (table.archive != null) {
-			table.archive.counts().forEach((method, counts) -> {
-				usage(method).all += counts.heapBytes();
-				usage(method).overflows = counts.of(RowCounts.Trait.NOT_BEGUN) > 0;
-			});
+			table.archive.counts().forEach((method, counts) -> usage(method).all += counts.heapBytes());
 		}
 		this.share = fairShare();
 	}
@@ -188,7 +184,7 @@ final class Lines {
 	/** Returns how many bytes of the backlogs of a method may enter its queue. */
 	long roomForBacklog(String method) {
 		Usage usage = usage(method);
-		if (usage.overflows || isHeldBack(method)) {
+		if (isHeldBack(method)) {
 			return 0;
 		}
 		return halfShare() - usage.notBegun - ((this.level >= Levels.HALF) ? usage.held : 0);
@@ -239,9 +235,6 @@ final class Lines {
 
 		/** Those that are queued, and have no step yet. */
 		long notBegun;
-
-		/** Whether some of these have left the heap. */
-		boolean overflows;
 
 		/** Those that wait for their next attempt, if that keeps them in the heap. */
 		long retrying;

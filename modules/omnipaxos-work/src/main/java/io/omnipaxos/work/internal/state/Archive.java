@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.objects.internal.shape.NotCompared;
@@ -215,6 +216,19 @@ public final class Archive {
 			work.limitKey = key;
 			this.backlogs.computeIfAbsent(name, (first) -> Backlog.after(position - 1)).append(id, work, position);
 		}
+	}
+
+	/**
+	 * Returns the works of all backlogs in their order. From level 8 on, a work gets a
+	 * new position behind its key, although it is ahead of its method's backlog.
+	 */
+	List<String> emptyBacklogs(WorkTable table) {
+		Map<Long, String> first = new TreeMap<>();
+		Map<Long, String> others = new TreeMap<>();
+		this.backlogs
+			.forEach((name, backlog) -> ((table.level() >= V0_1_0 && Backlog.keyOf(name) != null) ? first : others)
+				.putAll(backlog.take(table, ArchiveCommand.Admit.ALL, Integer.MAX_VALUE)));
+		return Stream.concat(first.values().stream(), others.values().stream()).toList();
 	}
 
 	/** Takes a work that is cancelled out of its backlog. */

@@ -187,12 +187,7 @@ public sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkC
 			Archive archive = table.archive;
 			if (archive != null) {
 				table.archive = null;
-				table.reassign(archive.backlogs.values()
-					.stream()
-					.flatMap((backlog) -> backlog.take(table, Admit.ALL, Integer.MAX_VALUE).entrySet().stream())
-					.sorted(Map.Entry.comparingByKey())
-					.map(Map.Entry::getValue)
-					.toList(), at);
+				table.reassign(archive.emptyBacklogs(table), at);
 				table.finished.limitAgain(at);
 			}
 			return null;

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The limits of {@link Durable#perKey} in the {@link WorkTable}: a {@link Gate} for each
  * key that has works. Keys are read from the stored arguments. So the order of the log
- * decides, however a work was started, and a new limit includes the works in progress.
+ * decides, however a work was started, and a new limit includes the works in the heap.
  */
 public final class KeyLimits {
 

@@ -63,10 +63,7 @@ public final class RowCounts {
 
 	public enum Trait {
 
-		WITH_KEY, WAITS_FOR_KEY,
-
-		/** It is queued, and has no step yet. */
-		NOT_BEGUN;
+		WITH_KEY, WAITS_FOR_KEY;
 
 		static List<Trait> of(Work work) {
 			List<Trait> traits = new ArrayList<>();
@@ -75,9 +72,6 @@ public final class RowCounts {
 			}
 			if (work.waitsForKey()) {
 				traits.add(WAITS_FOR_KEY);
-			}
-			if (work.place != null && !work.cancelling && !work.hasBegun()) {
-				traits.add(NOT_BEGUN);
 			}
 			return traits;
 		}

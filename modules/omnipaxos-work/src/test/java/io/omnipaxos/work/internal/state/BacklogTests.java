@@ -1,15 +1,18 @@
 package io.omnipaxos.work.internal.state;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.state.ArchiveCommand.Admit;
+import io.omnipaxos.work.internal.state.ArchiveCommand.LeaveTable;
 import io.omnipaxos.work.internal.state.ArchiveCommand.OpenBacklog;
 import io.omnipaxos.work.internal.state.ArchiveCommand.TakeBack;
 import io.omnipaxos.work.internal.state.ArchiveCommand.UseTable;
@@ -20,6 +23,7 @@ import io.omnipaxos.work.internal.state.RunCommand.Store;
 import io.omnipaxos.work.internal.state.UserCommand.Retry;
 import io.omnipaxos.work.internal.state.UserCommand.Start;
 import io.omnipaxos.work.internal.state.WorkerCommand.Join;
+import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
 import io.omnipaxos.work.internal.state.WorkerCommand.RaiseLevel;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +74,24 @@ class BacklogTests {
 		call("early", "mail");
 
 		assertThat(this.table.work("early/step").state).isEqualTo(State.RUNNING);
+	}
+
+	@Test
+	void aKeyKeepsItsOrderWhenTheLogLeavesTheTable() {
+		apply(new LimitKeys("mail", "", 1));
+		IntStream.range(0, KeyLimits.LONG_QUEUE + 10).forEach((number) -> start("w" + number));
+		apply(new Admit("mail", 0, Admit.ALL, KeyLimits.LONG_QUEUE + 5));
+		assertThat(this.table.archive.backlogs).hasSize(2);
+		apply(new LeaveTable());
+
+		List<String> order = new ArrayList<>();
+		for (Set<String> held = this.table.workers().get(0L).works(); !held.isEmpty();) {
+			String id = held.iterator().next();
+			order.add(id);
+			apply(new End(id, this.table.work(id).turn, false, State.DONE, null));
+		}
+		assertThat(order.subList(3, order.size()))
+			.isEqualTo(IntStream.range(0, KeyLimits.LONG_QUEUE + 10).mapToObj((number) -> "w" + number).toList());
 	}
 
 	private Backlog backlog() {
