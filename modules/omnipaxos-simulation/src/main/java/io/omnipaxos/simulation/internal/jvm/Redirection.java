@@ -44,7 +44,7 @@ final class Redirection implements ClassFileTransformer {
 	/** Static fields whose values are replaced. */
 	private static final Set<String> FIELDS = Set.of("java/util/ImmutableCollections.SALT32L",
 			"java/util/ImmutableCollections.REVERSE", "java/util/concurrent/CompletableFuture.ASYNC_POOL",
-			"io/omnipaxos/node/internal/log/DaemonThread.POOL");
+			"io/omnipaxos/support/internal/threads/DaemonThread.POOL");
 
 	/**
 	 * Returns whether a class of the JDK reads the time, uses random numbers or creates
