@@ -25,6 +25,9 @@ class SealedTypesTests {
 
 	private final Map<String, Set<String>> released = new TreeMap<>();
 
+	/** The public types of that release. A nested one only counts within one of these. */
+	private final Set<String> visible = new HashSet<>();
+
 	@Test
 	void noReleasedTypeHasAFurtherSubtype() throws IOException, ClassNotFoundException {
 		for (File file : new File("src/test/released/previous").listFiles((folder, name) -> name.endsWith(".jar"))) {
@@ -39,8 +42,8 @@ class SealedTypesTests {
 
 		assertThat(this.released).containsKey(Message.class.getName());
 		for (Map.Entry<String, Set<String>> type : this.released.entrySet()) {
-			Class<?> today = Class.forName(type.getKey(), false, getClass().getClassLoader());
-			if (Modifier.isPublic(today.getNestHost().getModifiers())) {
+			if (this.visible.contains(type.getKey().replaceFirst("[$].*", ""))) {
+				Class<?> today = Class.forName(type.getKey(), false, getClass().getClassLoader());
 				assertThat(today.getPermittedSubclasses()).extracting(Class::getName).isSubsetOf(type.getValue());
 			}
 		}
@@ -50,6 +53,7 @@ class SealedTypesTests {
 		if (!Modifier.isPublic(type.getAccess())) {
 			return;
 		}
+		this.visible.add(type.getClassName().replace('/', '.'));
 		type.accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
 
 			@Override

@@ -75,7 +75,7 @@ class RestingWorkflowsTests {
 			download(node, "partial", "partial.backup");
 			answerToLocal = backup(node, "local");
 			patiently().untilAsserted(() -> assertThat(snapshot(node, production)).contains("\"queued-0\":{")
-				.doesNotContain("\"done-0\":{", "\"asks-0\":{", "\"sleeps-0\":{",
+				.doesNotContain("\"done-0\":{", "\"asks-0\":{", "\"sleeps-%s\":{".formatted(MANY - 1),
 						"\"%s\":{".formatted(queued.get(queued.size() - 1))));
 		}
 		production.run("pg_dump", "--format=custom", "--file=" + file("dump"));
@@ -97,8 +97,8 @@ class RestingWorkflowsTests {
 	private static void fill(DurableWork work, Database production) {
 		work.pause("ship").join();
 		ids("done", MANY).forEach((id) -> work.start(id, Orders::echo, LARGE).join());
-		ids("asks", FEW).forEach((id) -> work.start(id, Orders::ask, LARGE).join());
-		ids("sleeps", FEW).forEach((id) -> work.start(id, Orders::sleep, LARGE).join());
+		ids("asks", MANY).forEach((id) -> work.start(id, Orders::ask, LARGE).join());
+		ids("sleeps", MANY).forEach((id) -> work.start(id, Orders::sleep, LARGE).join());
 		patiently().until(() -> {
 			do {
 				queued.add("queued-" + queued.size());
@@ -107,7 +107,8 @@ class RestingWorkflowsTests {
 			while (queued.size() < MANY);
 			return rows(production, "line like 'backlog%'") >= FEW;
 		});
-		patiently().until(() -> rows(production, "line like 'resting%'") == 2 * FEW);
+		patiently().until(() -> rows(production, "line like 'resting%' and id like 'asks-%'") >= FEW
+				&& rows(production, "line like 'resting%' and id like 'sleeps-%'") >= FEW);
 	}
 
 	private static String snapshot(OmniPaxosNode node, Database database) {
@@ -199,19 +200,19 @@ class RestingWorkflowsTests {
 				assertThat(work.start(id, Orders::echo, LARGE).join()).isFalse();
 				assertThat(work.result(id, String.class).join()).isEqualTo(LARGE);
 			});
-			assertThat(ids("sleeps", FEW))
+			assertThat(ids("sleeps", MANY))
 				.allSatisfy((id) -> assertThat(work.status(id).join().orElseThrow().step()).isEqualTo("nap"));
 
-			ids("asks", FEW).forEach((id) -> work.answer(id, "approval", "Ann").join());
-			ids("sleeps", FEW).forEach((id) -> work.cancel(id).join());
+			ids("asks", MANY).forEach((id) -> work.answer(id, "approval", "Ann").join());
+			ids("sleeps", MANY).forEach((id) -> work.cancel(id).join());
 			work.resume("ship").join();
 
-			Stream.concat(ids("asks", FEW).stream(), queued.stream())
+			Stream.concat(ids("asks", MANY).stream(), queued.stream())
 				.forEach((id) -> assertThat(work.result(id, String.class).join()).isEqualTo(LARGE));
-			patiently().untilAsserted(() -> assertThat(work.list(State.CANCELLED, MANY).join()).hasSize(FEW));
+			patiently().untilAsserted(() -> assertThat(work.list(State.CANCELLED, MANY).join()).hasSize(MANY));
 			assertThat(instance.getBean(Orders.class).calls()).containsSubsequence(queued)
 				.containsExactlyInAnyOrderElementsOf(
-						Stream.of(queued, ids("asks", FEW), ids("sleeps", FEW)).flatMap(List::stream).toList());
+						Stream.of(queued, ids("asks", MANY), ids("sleeps", MANY)).flatMap(List::stream).toList());
 		}
 	}
 
