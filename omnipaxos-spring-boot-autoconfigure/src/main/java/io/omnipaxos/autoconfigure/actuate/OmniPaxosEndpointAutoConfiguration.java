@@ -40,9 +40,15 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean(name = WebExtensionBackOff.OWN_EXTENSION)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
 		return new OmniPaxosEndpointWebExtension(endpoint, node);
+	}
+
+	@Bean
+	static WebExtensionBackOff omniPaxosWebExtensionBackOff() {
+		return new WebExtensionBackOff();
 	}
 
 }
