@@ -3,6 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.test.FreePorts;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -73,11 +75,16 @@ public final class UnpackedSample {
 				.concat(released, libraries.filter((jar) -> !jar.getFileName().toString().startsWith("omnipaxos-")))
 				.filter((jar) -> jar.toString().endsWith(".jar"))
 				.map(Path::toString)
-				.collect(Collectors.joining(File.pathSeparator));
+				.collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + cborLibrary()));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	/** Only the previous release depends on it. */
+	private static Path cborLibrary() {
+		return Path.of(URI.create(CBORFactory.class.getProtectionDomain().getCodeSource().getLocation().toString()));
 	}
 
 	/** Does this once for all processes of the tests. */

@@ -18,20 +18,19 @@ import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 
 /** Writes the fields of a message in the format of {@link ValueReader}. */
 final class FieldWriter implements Fields {
 
-	private final JsonGenerator out;
+	private final TokenWriter out;
 
-	FieldWriter(JsonGenerator out) {
+	FieldWriter(TokenWriter out) {
 		this.out = out;
 	}
 
 	@Override
 	public FieldWriter number(String name, long value) {
-		this.out.writeNumberProperty(name, value);
+		this.out.name(name).number(value);
 		return this;
 	}
 
@@ -47,48 +46,48 @@ final class FieldWriter implements Fields {
 
 	@Override
 	public FieldWriter flag(String name, boolean value) {
-		this.out.writeBooleanProperty(name, value);
+		this.out.name(name).flag(value);
 		return this;
 	}
 
 	@Override
 	public FieldWriter text(String name, String text) {
-		this.out.writeStringProperty(name, text);
+		this.out.name(name).text(text);
 		return this;
 	}
 
 	@Override
 	public FieldWriter bytes(String name, Payload bytes) {
-		this.out.writeBinaryProperty(name, bytes.array());
+		this.out.name(name).bytes(bytes.array());
 		return this;
 	}
 
 	@Override
 	public FieldWriter ballot(String name, Ballot ballot) {
-		this.out.writeName(name);
+		this.out.name(name);
 		write(ballot);
 		return this;
 	}
 
 	@Override
 	public FieldWriter position(String name, LogPosition position) {
-		this.out.writeName(name);
-		this.out.writeStartArray(null, 3);
+		this.out.name(name);
+		this.out.startArray(3);
 		write(position.acceptedRound());
-		this.out.writeNumber(position.acceptedIndex());
-		this.out.writeNumber(position.decidedIndex());
-		this.out.writeEndArray();
+		this.out.number(position.acceptedIndex());
+		this.out.number(position.decidedIndex());
+		this.out.endArray();
 		return this;
 	}
 
 	@Override
 	public FieldWriter snapshot(String name, @Nullable SnapshotId snapshot) {
 		if (snapshot != null) {
-			this.out.writeName(name);
-			this.out.writeStartArray(null, 2);
-			this.out.writeNumber(snapshot.base());
-			this.out.writeNumber(snapshot.index());
-			this.out.writeEndArray();
+			this.out.name(name);
+			this.out.startArray(2);
+			this.out.number(snapshot.base());
+			this.out.number(snapshot.index());
+			this.out.endArray();
 		}
 		return this;
 	}
@@ -96,33 +95,33 @@ final class FieldWriter implements Fields {
 	@Override
 	public FieldWriter sessions(String name, @Nullable SessionTable sessions) {
 		if (sessions != null) {
-			this.out.writeName(name);
-			this.out.writeStartArray(null, sessions.last().size());
+			this.out.name(name);
+			this.out.startArray(sessions.last().size());
 			for (ProposalId id : sessions.last()) {
-				this.out.writeStartArray(null, 3);
+				this.out.startArray(3);
 				writeIdOf(id);
-				this.out.writeEndArray();
+				this.out.endArray();
 			}
-			this.out.writeEndArray();
+			this.out.endArray();
 		}
 		return this;
 	}
 
 	@Override
 	public FieldWriter entries(List<Entry> entries) {
-		this.out.writeArrayPropertyStart("entries");
+		this.out.name("entries").startArray();
 		int first = 0;
 		while (first < entries.size()) {
 			int end = endOfRun(entries, first);
-			this.out.writeStartArray(null, 3 + end - first);
+			this.out.startArray(3 + end - first);
 			writeIdOf(entries.get(first).id());
 			for (Entry entry : entries.subList(first, end)) {
 				writeContent(entry);
 			}
-			this.out.writeEndArray();
+			this.out.endArray();
 			first = end;
 		}
-		this.out.writeEndArray();
+		this.out.endArray();
 		return this;
 	}
 
@@ -141,14 +140,14 @@ final class FieldWriter implements Fields {
 	}
 
 	private void writeIdOf(ProposalId id) {
-		this.out.writeNumber(id.pid().value());
-		this.out.writeNumber(id.session());
-		this.out.writeNumber(id.seq());
+		this.out.number(id.pid().value());
+		this.out.number(id.session());
+		this.out.number(id.seq());
 	}
 
 	private void writeContent(Entry entry) {
 		if (entry instanceof Entry.Command command) {
-			this.out.writeBinary(command.payload().array());
+			this.out.bytes(command.payload().array());
 		}
 		else if (entry instanceof Entry.StopSign stopSign) {
 			writeContent(stopSign);
@@ -156,56 +155,56 @@ final class FieldWriter implements Fields {
 	}
 
 	private void writeContent(Entry.StopSign stopSign) {
-		this.out.writeStartObject();
+		this.out.startObject();
 		writeFields(stopSign.membership());
 		bytes("metadata", stopSign.metadata());
-		this.out.writeEndObject();
+		this.out.endObject();
 	}
 
 	/** Leaves out an unknown value. */
 	@Override
 	public FieldWriter lineage(String name, Lineage lineage) {
 		Membership latest = lineage.latest();
-		this.out.writeObjectPropertyStart(name);
+		this.out.name(name).startObject();
 		number("identity", lineage.log());
 		if (latest != null) {
 			number("since", lineage.since());
-			this.out.writeObjectPropertyStart("latest");
+			this.out.name("latest").startObject();
 			writeFields(latest);
-			this.out.writeEndObject();
+			this.out.endObject();
 		}
 		if (!lineage.former().isEmpty()) {
-			this.out.writeArrayPropertyStart("former");
+			this.out.name("former").startArray();
 			lineage.former().forEach(this::write);
-			this.out.writeEndArray();
+			this.out.endArray();
 		}
-		this.out.writeEndObject();
+		this.out.endObject();
 		return this;
 	}
 
 	private void write(Former former) {
-		this.out.writeStartObject();
+		this.out.startObject();
 		writeFields(former.membership());
 		number("since", former.since());
 		number("end", former.end());
 		ballot("promise", former.promise());
-		this.out.writeEndObject();
+		this.out.endObject();
 	}
 
 	private void writeFields(Membership membership) {
 		ClusterConfig next = membership.configuration();
 		number("configuration", next.configurationId());
-		this.out.writeArrayPropertyStart("nodes");
+		this.out.name("nodes").startArray();
 		for (NodeId node : next.nodes()) {
-			this.out.writeNumber(node.value());
+			this.out.number(node.value());
 		}
-		this.out.writeEndArray();
+		this.out.endArray();
 		FlexibleQuorum quorum = next.flexibleQuorum();
 		if (quorum != null) {
-			this.out.writeArrayPropertyStart("quorum");
-			this.out.writeNumber(quorum.readQuorumSize());
-			this.out.writeNumber(quorum.writeQuorumSize());
-			this.out.writeEndArray();
+			this.out.name("quorum").startArray();
+			this.out.number(quorum.readQuorumSize());
+			this.out.number(quorum.writeQuorumSize());
+			this.out.endArray();
 		}
 		texts("storages", membership.storages());
 		texts("addresses", membership.addresses());
@@ -217,24 +216,24 @@ final class FieldWriter implements Fields {
 	/** Leaves out an empty value. */
 	private void texts(String name, Map<NodeId, String> texts) {
 		if (!texts.isEmpty()) {
-			this.out.writeArrayPropertyStart(name);
+			this.out.name(name).startArray();
 			texts.forEach((node, text) -> {
-				this.out.writeStartArray(null, 2);
-				this.out.writeNumber(node.value());
-				this.out.writeString(text);
-				this.out.writeEndArray();
+				this.out.startArray(2);
+				this.out.number(node.value());
+				this.out.text(text);
+				this.out.endArray();
 			});
-			this.out.writeEndArray();
+			this.out.endArray();
 		}
 	}
 
 	private void write(Ballot ballot) {
-		this.out.writeStartArray(null, 4);
-		this.out.writeNumber(ballot.configurationId());
-		this.out.writeNumber(ballot.n());
-		this.out.writeNumber(ballot.priority());
-		this.out.writeNumber(ballot.pid().value());
-		this.out.writeEndArray();
+		this.out.startArray(4);
+		this.out.number(ballot.configurationId());
+		this.out.number(ballot.n());
+		this.out.number(ballot.priority());
+		this.out.number(ballot.pid().value());
+		this.out.endArray();
 	}
 
 }

@@ -2,6 +2,7 @@ package io.omnipaxos.node.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 import io.omnipaxos.node.wire.FrameException.Reason;
 
@@ -40,7 +41,8 @@ final class FrameBuffer extends ByteArrayOutputStream {
 	public void write(int b) {
 		this.length++;
 		if (this.length <= this.maxBytes) {
-			super.write(b);
+			makeRoom(1);
+			this.buf[this.count++] = (byte) b;
 		}
 	}
 
@@ -48,7 +50,16 @@ final class FrameBuffer extends ByteArrayOutputStream {
 	public void write(byte[] bytes, int offset, int count) {
 		this.length += count;
 		if (this.length <= this.maxBytes) {
-			super.write(bytes, offset, count);
+			makeRoom(count);
+			System.arraycopy(bytes, offset, this.buf, this.count, count);
+			this.count += count;
+		}
+	}
+
+	/** The inherited methods would take a lock for each of the many small writes. */
+	private void makeRoom(int bytes) {
+		if (bytes > this.buf.length - this.count) {
+			this.buf = Arrays.copyOf(this.buf, Math.max(Math.addExact(this.count, bytes), 2 * this.buf.length));
 		}
 	}
 

@@ -1,6 +1,5 @@
 package io.omnipaxos.node.wire;
 
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,10 +11,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.wire.FrameException.Reason;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
 
 /**
  * Turns frames into bytes and back. Thread-safe.
@@ -105,32 +100,32 @@ public final class FrameCodec {
 		buffer.endFrame();
 	}
 
-	private void write(Frame frame, OutputStream out) {
-		try (JsonGenerator generator = this.format.factory().createGenerator(ObjectWriteContext.empty(), out)) {
-			FieldWriter fields = new FieldWriter(generator);
-			generator.writeStartObject();
-			generator.writeStringProperty("log", frame.log());
-			generator.writeArrayPropertyStart("messages");
+	private void write(Frame frame, FrameBuffer buffer) {
+		try (TokenWriter out = this.format.writer(buffer)) {
+			FieldWriter fields = new FieldWriter(out);
+			out.startObject();
+			out.name("log").text(frame.log());
+			out.name("messages").startArray();
 			for (Envelope envelope : frame.messages()) {
-				write(envelope, generator, fields);
+				write(envelope, out, fields);
 			}
-			generator.writeEndArray();
-			generator.writeEndObject();
+			out.endArray();
+			out.endObject();
 		}
 	}
 
-	private static void write(Envelope envelope, JsonGenerator generator, FieldWriter fields) {
-		generator.writeStartObject();
+	private static void write(Envelope envelope, TokenWriter out, FieldWriter fields) {
+		out.startObject();
 		fields.number("from", envelope.from().value());
 		fields.number("to", envelope.to().value());
 		fields.number("configuration", envelope.configurationId());
 		if (envelope.log() != 0) {
 			fields.number("identity", envelope.log());
 		}
-		generator.writeObjectPropertyStart(MessageType.nameOf(envelope.message()));
+		out.name(MessageType.nameOf(envelope.message())).startObject();
 		envelope.message().describe(fields);
-		generator.writeEndObject();
-		generator.writeEndObject();
+		out.endObject();
+		out.endObject();
 	}
 
 	/**
@@ -146,8 +141,8 @@ public final class FrameCodec {
 			throw new FrameException(Reason.TOO_LARGE,
 					"A frame of %s bytes exceeds the limit of %s".formatted(length, this.maxFrameBytes));
 		}
-		try (JsonParser parser = this.format.factory().createParser(ObjectReadContext.empty(), bytes, offset, length)) {
-			return readFrame(new ValueReader(parser, this.maxFrameBytes));
+		try (TokenReader tokens = this.format.reader(bytes, offset, length)) {
+			return readFrame(new ValueReader(tokens, this.maxFrameBytes));
 		}
 		catch (JacksonException | IllegalArgumentException | ArithmeticException ex) {
 			throw new FrameException(Reason.MALFORMED, "Not a frame: " + ex.getMessage(), ex);

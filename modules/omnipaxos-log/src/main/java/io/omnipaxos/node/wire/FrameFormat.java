@@ -1,31 +1,18 @@
 package io.omnipaxos.node.wire;
 
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.TokenStreamFactory;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.util.JsonRecyclerPools;
-import tools.jackson.dataformat.cbor.CBORFactory;
-
 /** The encodings of frames. */
 public enum FrameFormat {
 
 	/** Compact, for the communication between nodes. */
-	CBOR("application/cbor", CBORFactory.builder()
-		// The default pool is a queue that all threads share, for each frame.
-		.recyclerPool(JsonRecyclerPools.threadLocalPool())
-		.streamReadConstraints(Constraints.OF_A_FRAME)
-		.build()),
+	CBOR("application/cbor"),
 
 	/** Readable, with bytes in Base64, for humans. */
-	JSON("application/json", JsonFactory.builder().streamReadConstraints(Constraints.OF_A_FRAME).build());
+	JSON("application/json");
 
 	private final String mediaType;
 
-	private final TokenStreamFactory factory;
-
-	FrameFormat(String mediaType, TokenStreamFactory factory) {
+	FrameFormat(String mediaType) {
 		this.mediaType = mediaType;
-		this.factory = factory;
 	}
 
 	/** Returns the media type, without parameters. */
@@ -33,20 +20,12 @@ public enum FrameFormat {
 		return this.mediaType;
 	}
 
-	TokenStreamFactory factory() {
-		return this.factory;
+	TokenWriter writer(FrameBuffer out) {
+		return (this == CBOR) ? new CborWriter(out) : new JsonWriter(out);
 	}
 
-	private static final class Constraints {
-
-		// A string is never longer than its frame, and the frame's length is bounded.
-		static final StreamReadConstraints OF_A_FRAME = StreamReadConstraints.builder()
-			.maxNestingDepth(16)
-			.maxNumberLength(32)
-			.maxNameLength(64)
-			.maxStringLength(Integer.MAX_VALUE)
-			.build();
-
+	TokenReader reader(byte[] bytes, int offset, int length) {
+		return (this == CBOR) ? new CborReader(bytes, offset, length) : new JsonReader(bytes, offset, length);
 	}
 
 }

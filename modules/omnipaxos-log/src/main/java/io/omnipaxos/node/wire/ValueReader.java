@@ -21,7 +21,6 @@ import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.wire.FrameException.Reason;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
@@ -33,14 +32,14 @@ final class ValueReader {
 	/** More nodes than any stop-sign names. */
 	private static final int MAX_MEMBERS = 1024;
 
-	private final JsonParser parser;
+	private final TokenReader parser;
 
 	/** Memory that the frame may still take, by {@link FrameSize}. */
 	private long budget;
 
 	private final Map<Long, NodeId> nodes = new HashMap<>();
 
-	ValueReader(JsonParser parser, long budget) {
+	ValueReader(TokenReader parser, long budget) {
 		this.parser = parser;
 		this.budget = budget;
 	}
@@ -52,33 +51,39 @@ final class ValueReader {
 		}
 	}
 
-	void next() {
-		this.parser.nextToken();
+	void next() throws FrameException {
+		this.parser.next();
 	}
 
 	/** Moves to the value of the next field of an object, or to the end of the object. */
 	@Nullable String nextField() throws FrameException {
-		String name = this.parser.nextName();
-		if (name != null) {
-			this.parser.nextToken();
-		}
-		else {
+		if (this.parser.next() != JsonToken.PROPERTY_NAME) {
 			expect(JsonToken.END_OBJECT);
+			return null;
 		}
+		String name = this.parser.text();
+		next();
 		return name;
 	}
 
 	/** Moves to the next element of an array, or to the end of the array. */
 	boolean nextElement() throws FrameException {
-		JsonToken token = this.parser.nextToken();
+		JsonToken token = this.parser.next();
 		if (token == null) {
 			throw FrameException.malformed("An array does not end");
 		}
 		return token != JsonToken.END_ARRAY;
 	}
 
-	void skip() {
-		this.parser.skipChildren();
+	void skip() throws FrameException {
+		if (this.parser.current() == JsonToken.START_ARRAY) {
+			endArray();
+		}
+		else if (this.parser.current() == JsonToken.START_OBJECT) {
+			while (nextField() != null) {
+				skip();
+			}
+		}
 	}
 
 	void expectObject() throws FrameException {
@@ -90,20 +95,20 @@ final class ValueReader {
 	}
 
 	void expectEnd() throws FrameException {
-		if (this.parser.nextToken() != null) {
+		if (this.parser.next() != null) {
 			throw FrameException.malformed("Something follows the frame");
 		}
 	}
 
 	private void expect(JsonToken token) throws FrameException {
-		if (this.parser.currentToken() != token) {
-			throw FrameException.malformed("%s where %s belongs".formatted(this.parser.currentToken(), token));
+		if (this.parser.current() != token) {
+			throw FrameException.malformed("%s where %s belongs".formatted(this.parser.current(), token));
 		}
 	}
 
 	long number() throws FrameException {
 		expect(JsonToken.VALUE_NUMBER_INT);
-		return this.parser.getLongValue();
+		return this.parser.number();
 	}
 
 	int smallNumber() throws FrameException {
@@ -111,7 +116,7 @@ final class ValueReader {
 	}
 
 	boolean flag() throws FrameException {
-		if (this.parser.currentToken() != JsonToken.VALUE_TRUE) {
+		if (this.parser.current() != JsonToken.VALUE_TRUE) {
 			expect(JsonToken.VALUE_FALSE);
 			return false;
 		}
@@ -120,7 +125,7 @@ final class ValueReader {
 
 	String text(int maxLength) throws FrameException {
 		expect(JsonToken.VALUE_STRING);
-		String text = this.parser.getString();
+		String text = this.parser.text();
 		if (text.length() > maxLength) {
 			throw FrameException.malformed("A text of %s characters".formatted(text.length()));
 		}
@@ -129,14 +134,10 @@ final class ValueReader {
 
 	Payload bytes() throws FrameException {
 		// Bytes in CBOR, Base64 in JSON.
-		if (this.parser.currentToken() != JsonToken.VALUE_EMBEDDED_OBJECT) {
+		if (this.parser.current() != JsonToken.VALUE_EMBEDDED_OBJECT) {
 			expect(JsonToken.VALUE_STRING);
 		}
-		byte[] bytes = this.parser.getBinaryValue();
-		if (bytes == null) {
-			throw FrameException.malformed("A value has no bytes, but should have");
-		}
-		return Payload.of(bytes);
+		return Payload.of(this.parser.bytes());
 	}
 
 	Ballot ballot() throws FrameException {
@@ -193,7 +194,7 @@ final class ValueReader {
 		long seq = numberElement();
 		while (nextElement()) {
 			ProposalId id = new ProposalId(pid, session, seq);
-			if (this.parser.currentToken() == JsonToken.START_OBJECT) {
+			if (this.parser.current() == JsonToken.START_OBJECT) {
 				entries.add(stopSign(id));
 			}
 			else {
@@ -306,7 +307,7 @@ final class ValueReader {
 	}
 
 	private long numberElement() throws FrameException {
-		this.parser.nextToken();
+		this.parser.next();
 		return number();
 	}
 

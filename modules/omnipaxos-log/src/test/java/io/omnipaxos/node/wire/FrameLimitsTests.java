@@ -9,6 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.dataformat.cbor.CBORFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -83,7 +85,8 @@ class FrameLimitsTests {
 
 	private static Frame decode(FrameFormat format, Consumer<JsonGenerator> content) throws FrameException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (JsonGenerator out = format.factory().createGenerator(ObjectWriteContext.empty(), bytes)) {
+		try (JsonGenerator out = ((format == FrameFormat.CBOR) ? new CBORFactory() : new JsonFactory())
+			.createGenerator(ObjectWriteContext.empty(), bytes)) {
 			out.writeStartObject();
 			out.writeStringProperty("log", "kv");
 			content.accept(out);
