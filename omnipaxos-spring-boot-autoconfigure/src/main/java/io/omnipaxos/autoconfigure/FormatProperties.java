@@ -10,9 +10,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * Configuration properties for the formats that a cluster writes.
  *
- * @param formatLevel Format level to which the cluster rises once no instance of an older
- * release is left. Level 8 rules out a rollback to 0.0.7. The level never falls. By
- * default, a new cluster starts at 8, and an upgraded one stays at 7.
+ * @param formatLevel Format level that the cluster should have. In this release, every cluster rises to level 8 automatically, and 7 only logs a warning.
  */
 @ConfigurationProperties("omnipaxos.cluster")
 record FormatProperties(@Nullable Integer formatLevel) {

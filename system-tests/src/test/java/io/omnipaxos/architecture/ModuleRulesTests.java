@@ -234,7 +234,6 @@ class ModuleRulesTests {
 			.should()
 			.beFreeOfCycles()
 			.ignoreDependency(nameMatching(ENTRY), alwaysTrue())
-			.ignoreDependency(alwaysTrue(), resideInAnyPackage("io.omnipaxos.work.internal.previous"))
 			.check(Project.classesOf(module));
 	}
 

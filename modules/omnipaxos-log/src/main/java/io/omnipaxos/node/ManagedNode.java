@@ -66,12 +66,10 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	}
 
 	/**
-	 * Asks for a format level, which decides what the cluster may write. The cluster
-	 * rises to it once no node of an older release is left, and can't be rolled back to
-	 * such a release afterwards. The level never falls. By default, a new cluster starts
-	 * at the newest level, and an upgraded one stays at that of the previous release.
-	 * Call it before the start.
-	 * @param level 7 for the formats of release 0.0.7, or 8 for those of this release
+	 * Asks for a format level, which decides what the cluster may write. In this release,
+	 * every cluster rises to level 8 automatically, which release 0.0.8 can read. Call it
+	 * before the start.
+	 * @param level 8, or 7, which only logs a warning
 	 * @throws IllegalArgumentException if this release does not have that level
 	 */
 	public void formatLevel(int level) {

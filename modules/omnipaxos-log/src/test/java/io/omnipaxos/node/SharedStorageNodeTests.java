@@ -24,7 +24,6 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.shared.HistoryLostException;
@@ -135,17 +134,6 @@ class SharedStorageNodeTests {
 		assertThatThrownBy(() -> server.append(large)).hasMessageContaining("because the standby takes less");
 		server.append("c");
 		assertThat(server.read()).containsExactly("a", "c");
-	}
-
-	@Test
-	void aClusterIsOnlyNewForAnInstanceThatFindsNoData() {
-		Server first = start();
-		first.append("a");
-		Server second = start();
-
-		assertThat(List.of(first, second))
-			.map((server) -> FormatLevel.of(server.log).update(FormatLevel.OLDEST, true, Release.CURRENT))
-			.containsExactly(FormatLevel.NEWEST, FormatLevel.OLDEST);
 	}
 
 	@Test

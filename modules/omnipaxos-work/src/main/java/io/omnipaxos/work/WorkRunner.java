@@ -19,7 +19,6 @@ import java.util.function.UnaryOperator;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.heap.Room;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
@@ -88,6 +87,8 @@ public final class WorkRunner {
 
 	private final Lookups lookups;
 
+	private final FormatUpgrade format;
+
 	private final Chores chores;
 
 	private final Map<String, Timetable> timetables = new ConcurrentHashMap<>();
@@ -123,13 +124,12 @@ public final class WorkRunner {
 		this.runs = new Runs(this.setup, backpressure);
 		this.admission = new Admission(Room.of(table.log()));
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
-		FormatUpgrade format = new FormatUpgrade(table);
-		this.setup.values = new Values(null, FormatLevel.of(table.log()));
+		this.format = new FormatUpgrade(table);
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();
 		this.lookups = new Lookups(table, this.setup, this.admission, this::shares);
-		this.chores = new Chores(table, format, backpressure, new RetentionSettings(table, clock),
+		this.chores = new Chores(table, backpressure, new RetentionSettings(table, clock),
 				new FinishedShare(table, clock), this.lookups, this.timetables);
 		this.work = new DefaultDurableWork(table, this.setup, this.lookups, this.admission, this.runs, this.timetables);
 	}
@@ -230,7 +230,7 @@ public final class WorkRunner {
 	 * {@link #add}. It must be the same on every node.
 	 */
 	public void mapper(JsonMapper mapper) {
-		this.setup.values = new Values(mapper, FormatLevel.of(this.table.log()));
+		this.setup.values = new Values(mapper);
 	}
 
 	/**
@@ -413,8 +413,7 @@ public final class WorkRunner {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Void> limited = this.chores.format()
-			.tick()
+		CompletableFuture<Void> limited = this.format.raise()
 			.thenCompose((raised) -> Upkeep.setLimits(this.table, this.setup));
 		CompletableFuture<Long> joined = limited
 			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.offered().keySet()))));

@@ -75,7 +75,7 @@ class DeadlinesTests {
 	}
 
 	private void spareAndHandOut() {
-		apply(16, new RaiseLevel(Release.V0_1_0));
+		apply(16, new RaiseLevel(Release.V0_0_8));
 		apply(16, new Report(0, 1, Map.of("renew", 1), List.of(), List.of(), List.of(), List.of()));
 		apply(20, TIME_OUT);
 		apply(100, new PauseMethod("renew", false));

@@ -39,8 +39,6 @@ import io.omnipaxos.work.internal.state.WorkTable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.work.WorkCluster.answer;
 import static io.omnipaxos.work.WorkCluster.patiently;
@@ -76,17 +74,16 @@ class EnqueueAllTests {
 		this.node.stop(Duration.ZERO);
 	}
 
-	@ParameterizedTest
-	@ValueSource(ints = { FormatLevel.FIRST, FormatLevel.NEWEST })
-	void jobsRunOnceInTheOrderOfTheirKey(int level) {
-		start(level);
+	@Test
+	void jobsRunOnceInTheOrderOfTheirKey() {
+		start();
 		answer(this.work.pause("book"));
 		List<Integer> numbers = IntStream.range(0, 540).boxed().toList();
 		long before = this.log.indexes().decided();
 
 		List<String> ids = answer(this.work.enqueueAll(Jobs::book, numbers.stream().map(Booking::of).toList()));
 
-		assertThat(this.log.indexes().decided() - before < 100).isEqualTo(level == FormatLevel.NEWEST);
+		assertThat(this.log.indexes().decided() - before).isLessThan(100);
 		answer(this.work.resume("book"));
 		assertThat(ids).extracting((id) -> answer(this.work.result(id, Integer.class))).isEqualTo(numbers);
 		assertThat(this.calls.stream().sorted(Comparator.comparing((number) -> number % CUSTOMERS)))
@@ -96,7 +93,7 @@ class EnqueueAllTests {
 
 	@Test
 	void aBadArgumentIsNamedAndNoJobStarts() {
-		start(FormatLevel.NEWEST);
+		start();
 		for (Object bad : Arrays.asList(null, 17, new Booking("ann", 1, "x".repeat(5 << 20)))) {
 			List<Object> arguments = new ArrayList<>(Collections.nCopies(700, Booking.of(1)));
 			arguments.set(650, bad);
@@ -109,7 +106,7 @@ class EnqueueAllTests {
 
 	@Test
 	void aFullHeapTellsWhichJobsHaveStarted() {
-		start(FormatLevel.NEWEST);
+		start();
 		answer(this.work.pause("book"));
 		Room.of(this.log).limit(1 << 20);
 		List<Booking> bookings = Collections.nCopies(200, new Booking("ann", 1, "x".repeat(20_000)));
@@ -125,7 +122,7 @@ class EnqueueAllTests {
 
 	@Test
 	void argumentsOfAnySizeAndScriptFitIntoEntries() {
-		start(FormatLevel.NEWEST);
+		start();
 		List<String> texts = IntStream.range(0, 40)
 			.mapToObj((number) -> List.of("\"", "\u0001", "📚", "\uD83D").get(number % 4).repeat(50 * number * number))
 			.toList();
@@ -137,7 +134,7 @@ class EnqueueAllTests {
 
 	@Test
 	void startsThatShareACommandGetTheirOwnAnswers() {
-		start(FormatLevel.NEWEST);
+		start();
 		answer(this.work.enqueue("taken", Jobs::measure, "x"));
 		answer(this.work.pause("book"));
 		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
@@ -155,7 +152,7 @@ class EnqueueAllTests {
 
 	@Test
 	void theStartsOfAStepReachTheLogBeforeItsResult() {
-		start(FormatLevel.NEWEST);
+		start();
 
 		String id = answer(this.work.enqueue(Jobs::fanOut, ""));
 
@@ -165,7 +162,7 @@ class EnqueueAllTests {
 	@Test
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void aRunnerThatStopsSendsTheStartsThatHaveGathered() {
-		start(FormatLevel.NEWEST);
+		start();
 		assertThatStartsAreSentBy(this.runner::stop);
 	}
 
@@ -208,7 +205,7 @@ class EnqueueAllTests {
 			}
 
 		});
-		start(FormatLevel.NEWEST);
+		start();
 
 		List<String> ids = answer(this.work.enqueueAll(Jobs::book, List.of(Booking.of(1), Booking.of(2))));
 		assertThat(answer(this.work.list(WorkFilter.ALL, null, 1))).isEmpty();
@@ -253,12 +250,11 @@ class EnqueueAllTests {
 			.handle((result, failure) -> (failure instanceof CompletionException) ? failure.getCause() : failure));
 	}
 
-	private void start(int level) {
-		FormatLevel.of(this.log).request(level);
+	private void start() {
 		this.runner.add(new Jobs());
 		this.node.start();
 		this.runner.start();
-		patiently().until(() -> FormatLevel.of(this.log).stored().orElse(0) == level);
+		patiently().until(() -> FormatLevel.of(this.log).allows(FormatLevel.NEWEST));
 	}
 
 	record Booking(String customer, int number, String note) {

@@ -207,7 +207,7 @@ final class Family {
 	private void happen() {
 		// Half of the histories reach level 8, at their beginning or in the middle.
 		if (this.seed % 4 >= 2 && this.events == ((this.seed % 8 < 4) ? 0 : 30)) {
-			apply(new RaiseLevel(Release.V0_1_0));
+			apply(new RaiseLevel(Release.V0_0_8));
 			offerRoom();
 		}
 		this.events++;

@@ -1,7 +1,6 @@
 package io.omnipaxos.work;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,6 @@ import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.WorkDetails.StepRow;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.Step;
-import io.omnipaxos.work.internal.method.Setup;
-import io.omnipaxos.work.internal.previous.Reprieves;
 import io.omnipaxos.work.internal.state.ReadyQueues;
 import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.AfterEach;
@@ -151,18 +148,11 @@ class QueueTests {
 		pause("offer");
 		answer(this.work.answer("accepted", "accepted", true));
 		answer(this.work.answer("undecided", "accepted", false));
-		// The clocks are about to jump, so the workers would not see the deadlines come.
-		Reprieves reprieves = new Reprieves(this.cluster.state(0, WorkTable.TYPE),
-				new Setup(InstantSource.offset(InstantSource.system(), Duration.ofDays(1))), Long.MAX_VALUE);
-		answer(reprieves.update());
 		this.cluster.pass(Duration.ofDays(1));
 		this.cluster.await("silent", State.CANCELLED);
 		answer(this.work.resume("offer"));
 		this.cluster.await("accepted", State.DONE);
-		patiently().untilAsserted(() -> {
-			answer(reprieves.update());
-			assertThat(this.cluster.status("undecided").state()).isEqualTo(State.CANCELLED);
-		});
+		this.cluster.await("undecided", State.CANCELLED);
 		assertThat(answer(this.inspection.causes(10))).isEmpty();
 	}
 

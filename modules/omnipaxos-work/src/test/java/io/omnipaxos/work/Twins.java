@@ -108,7 +108,7 @@ final class Twins {
 		toggleWorker();
 		for (int event = 0; event < EVENTS; event++) {
 			if (event == this.rise) {
-				both(new RaiseLevel(Release.V0_1_0));
+				both(new RaiseLevel(Release.V0_0_8));
 			}
 			if (event == EVENTS - 50) {
 				both(new LimitKeys(KEYED, "", 2));
@@ -264,7 +264,7 @@ final class Twins {
 			// Some rows are written in vain, and stay until a change outdates them.
 			if (this.random.nextInt(4) > 0) {
 				revisions.put(copy.id, copy.work.revision());
-				faults.computeIfAbsent(copy.id, (id) -> copy.fault);
+				faults.computeIfAbsent(copy.id, (id) -> (table.queues != null) ? copy.fault : null);
 				waitsOf(table, row, copy.work).forEach((wait) -> this.evicted.merge(wait, 1, Integer::sum));
 			}
 		}

@@ -19,7 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import io.omnipaxos.work.internal.base.Values;
 import org.junit.jupiter.api.Test;
@@ -194,22 +193,6 @@ class ValuesTests {
 
 		assertThat(Values.DEFAULT.read(Audited.class, one)).extracting("user").isEqualTo("ada");
 		assertThat((List<?>) Values.DEFAULT.read(list, several)).extracting("user").containsExactly("ada");
-	}
-
-	@Test
-	void belowLevelEightOnlyWhatThePreviousReleaseWouldChangeIsRefused() {
-		FormatLevel level = new FormatLevel();
-		Values values = new Values(null, level);
-		Stamped stamped = new Stamped("17", TimeUnit.DAYS);
-		level.update(FormatLevel.FIRST, false, FormatLevel.NEWEST);
-
-		assertThatIllegalArgumentException().isThrownBy(() -> values.write(Stamped.class, stamped))
-			.withMessageContainingAll(FormatLevel.PROPERTY + "=8", "event");
-		assertThat(values.write(Due.class, new Due(Timestamp.from(Instant.EPOCH), null))).isNotNull();
-		assertThat(values.write(Total.class, new Total(5))).isNotNull();
-
-		level.update(FormatLevel.NEWEST, false, FormatLevel.NEWEST);
-		assertThat(values.write(Stamped.class, stamped)).contains(stamped.getEvent().toString());
 	}
 
 	@Test

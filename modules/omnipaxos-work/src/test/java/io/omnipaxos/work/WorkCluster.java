@@ -32,7 +32,6 @@ import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.TransportDecorator;
-import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
@@ -61,8 +60,6 @@ public final class WorkCluster implements AutoCloseable {
 	private static final int NODES = 3;
 
 	private final Duration lease;
-
-	private final int level;
 
 	private final @Nullable Shared shared;
 
@@ -97,21 +94,15 @@ public final class WorkCluster implements AutoCloseable {
 	}
 
 	WorkCluster(IntFunction<List<Object>> beans, Duration lease) {
-		this(beans, lease, null, Release.V0_1_0);
+		this(beans, lease, null);
 	}
 
 	/** Starts nodes whose logs are in a database. The first one is the oldest worker. */
 	WorkCluster(DataSource database, Shares shares, Object... beans) {
-		this((node) -> List.of(beans), LEASE, new Shared(database, shares, new AtomicLong(1)), Release.V0_1_0);
+		this((node) -> List.of(beans), LEASE, new Shared(database, shares, new AtomicLong(1)));
 	}
 
-	/** Starts nodes that stay at the previous format level until it is raised. */
-	static WorkCluster atPreviousLevel(Object... beans) {
-		return new WorkCluster((node) -> List.of(beans), LEASE, null, Release.V0_0_7);
-	}
-
-	private WorkCluster(IntFunction<List<Object>> beans, Duration lease, @Nullable Shared shared, int level) {
-		this.level = level;
+	private WorkCluster(IntFunction<List<Object>> beans, Duration lease, @Nullable Shared shared) {
 		this.lease = lease;
 		this.shared = shared;
 		for (int i = 0; i < NODES; i++) {
@@ -129,9 +120,6 @@ public final class WorkCluster implements AutoCloseable {
 	/** Starts a node with what it had stored. */
 	void start(int index, List<?> beans) {
 		OmniPaxosNode node = node(index).log(WorkRunner.log()).log(Stock.TYPE.log()).build();
-		if (this.level < Release.V0_1_0) {
-			node.formatLevel(this.level);
-		}
 		Stock.TYPE.on(node);
 		this.locks.set(index, ClusterLocks.on(node, this.lease));
 		WorkRunner runner = new WorkRunner(node, this.locks.get(index),

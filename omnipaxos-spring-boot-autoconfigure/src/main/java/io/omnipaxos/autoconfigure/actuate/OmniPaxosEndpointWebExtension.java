@@ -33,7 +33,7 @@ class OmniPaxosEndpointWebExtension {
 		FormatLevel format = this.node.logs().stream().map(FormatLevel::of).findFirst().orElseGet(FormatLevel::new);
 		OptionalInt level = format.stored();
 		return new Description(this.endpoint.omniPaxos(), new Format(level.isPresent() ? level.getAsInt() : null,
-				FormatLevel.NEWEST, level.isPresent() && level.getAsInt() < FormatLevel.NEWEST, format.describe()));
+				FormatLevel.NEWEST, format.allowsRollback(), format.describe()));
 	}
 
 	record Description(@JsonUnwrapped NodeDescriptor node, Format format) implements OperationResponseBody {

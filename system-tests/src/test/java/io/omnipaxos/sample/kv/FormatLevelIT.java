@@ -55,13 +55,13 @@ class FormatLevelIT {
 		CompletableFuture<Void> customers = CompletableFuture.runAsync(this::order);
 
 		instance = replace(instance, today());
-		checkLevel(instance, FormatLevel.OLDEST, true);
+		checkLevel(instance, FormatLevel.FIRST, true);
 		assertThat(instance.output()).containsOnlyOnce("Set '" + NEWEST.substring(2));
 
 		SampleNode rolledBack = replace(instance, previous());
 		instance = this.cluster.start(today(), NEWEST);
 		awaitOrders();
-		checkLevel(instance, FormatLevel.OLDEST, true);
+		checkLevel(instance, FormatLevel.FIRST, true);
 		rolledBack.stop(Duration.ofMinutes(1));
 		checkLevel(instance, FormatLevel.NEWEST, false);
 

@@ -38,8 +38,6 @@ public final class PeerReleases implements Release.Source {
 
 	private final Duration period;
 
-	private final FormatLevel level;
-
 	private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
 
 	private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
@@ -50,17 +48,15 @@ public final class PeerReleases implements Release.Source {
 	 * @param peers returns the nodes that this one talks to
 	 * @param connections returns the connections to them
 	 * @param period time between two questions to a node, if that is short enough
-	 * @param level is told of a node of an older release
 	 */
 	public PeerReleases(PeerExchange exchange, Supplier<Peers> peers, Supplier<Map<NodeId, PeerConnection>> connections,
-			Duration period, FormatLevel level) {
-		this.level = level;
+			Duration period) {
 		this.exchange = exchange;
 		this.peers = peers;
 		this.connections = connections;
 		this.period = (period.compareTo(LONGEST_SILENCE) < 0) ? period : LONGEST_SILENCE;
 		exchange.answer(TOPIC, (from, question) -> {
-			record(from, Report.of(question));
+			this.reports.put(from, Report.of(question));
 			return CompletableFuture.completedFuture(ownReport());
 		});
 	}
@@ -86,16 +82,9 @@ public final class PeerReleases implements Release.Source {
 				this.askedNanos.put(peer, nanos);
 				// A question without an answer is repeated.
 				var unused = this.exchange.ask(peer, TOPIC, ownReport(), CALM_PERIOD)
-					.thenAccept((answer) -> record(peer, Report.of(answer)));
+					.thenAccept((answer) -> this.reports.put(peer, Report.of(answer)));
 			}
 		}
-	}
-
-	private void record(NodeId peer, Report report) {
-		if (report.lowest() < Release.CURRENT) {
-			this.level.markAsExisting();
-		}
-		this.reports.put(peer, report);
 	}
 
 	@Override

@@ -158,8 +158,7 @@ public final class NodeRuntime implements TransportHandler {
 				logs.stream().findFirst().map(DefaultReplicatedLog::name).orElse("none"), transport);
 		this.arrivals = new Arrivals(this.exchange, this.vote, transport, () -> this.replicas);
 		this.releases = new PeerReleases(this.exchange, () -> Objects.requireNonNull(this.transportPeers).peers(),
-				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()),
-				formatLevel);
+				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
 	}
 
 	public StateRules stateRules() {
@@ -370,9 +369,6 @@ public final class NodeRuntime implements TransportHandler {
 			}
 			Map<DefaultReplicatedLog<?>, StoredState> stored = new LinkedHashMap<>();
 			storages.forEach((log, storage) -> stored.put(log, storage.load()));
-			if (stored.values().stream().anyMatch((state) -> state.acceptedIndex() > 0)) {
-				this.formatLevel.markAsExisting();
-			}
 			LogBeginnings beginnings = new LogBeginnings(stored.values());
 			for (DefaultReplicatedLog<?> log : this.logs) {
 				Storage storage = Objects.requireNonNull(storages.get(log));

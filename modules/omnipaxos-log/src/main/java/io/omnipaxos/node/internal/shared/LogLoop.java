@@ -51,8 +51,6 @@ final class LogLoop extends StorageLoop {
 
 	private final BiConsumer<String, SharedSnapshot> snapshots;
 
-	private final Runnable existing;
-
 	private final PollPace pace = new PollPace();
 
 	private final Roster roster;
@@ -85,10 +83,9 @@ final class LogLoop extends StorageLoop {
 	 * @param locals the logs of the node, by name
 	 * @param replicas takes a message for the replica of a log
 	 * @param snapshots takes a snapshot that a replica has installed
-	 * @param existing is told if the storage had data before this instance has written
 	 */
 	LogLoop(SharedStorage storage, Roster roster, Map<String, LocalLog> locals, BiConsumer<String, Message> replicas,
-			BiConsumer<String, SharedSnapshot> snapshots, Runnable existing, Consumer<Throwable> failures) {
+			BiConsumer<String, SharedSnapshot> snapshots, Consumer<Throwable> failures) {
 		super(storage, PATIENCE, failures);
 		this.roster = roster;
 		this.attendance = storage.attendance(roster.self(), Attendance.Line.LOGS);
@@ -96,7 +93,6 @@ final class LogLoop extends StorageLoop {
 		this.locals = locals;
 		this.replicas = replicas;
 		this.snapshots = snapshots;
-		this.existing = existing;
 	}
 
 	/** Returns an ID for a log or a snapshot. */
@@ -157,9 +153,6 @@ final class LogLoop extends StorageLoop {
 	void open() {
 		this.entryLimit = this.storage.entryLimit();
 		Map<String, SharedLog> found = LogMovedException.unlessMoved(this.storage.logs());
-		if (found.values().stream().anyMatch(this.storage::isUsed)) {
-			this.existing.run();
-		}
 		while (!found.keySet().containsAll(this.locals.keySet())) {
 			Set<String> known = found.keySet();
 			create(this.locals.keySet().stream().filter((name) -> !known.contains(name)).toList());

@@ -128,7 +128,7 @@ public final class SharedTransport implements Transport, Participants.Source {
 		Upkeep upkeep = new Upkeep(this.connections.get(), roster, publishers,
 				() -> loop().ifPresent(LogLoop::announced), this::fail);
 		LogLoop loop = new LogLoop(this.connections.get(), roster, this.locals.opened(), this::answer, upkeep::offer,
-				() -> logs.forEach((log) -> log.formatLevel().markAsExisting()), this::fail);
+				this::fail);
 		this.running = new Running(self.pid(), handler, logs, roster, loop, upkeep);
 		open(loop, upkeep);
 		loop.start("omnipaxos-database");

@@ -5,7 +5,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.node.internal.release.FormatLevel.NEWEST;
-import static io.omnipaxos.node.internal.release.FormatLevel.OLDEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -13,69 +12,31 @@ class FormatLevelTests {
 
 	private final FormatLevel level = new FormatLevel();
 
-	FormatLevelTests() {
-		this.level.expectStore();
-	}
-
 	@Test
-	void aNewClusterRisesToTheNewestLevel() {
-		assertThat(this.level.update(OLDEST, true, Release.CURRENT)).isEqualTo(NEWEST);
-	}
+	void anApplicationWithoutWorkflowsHasTheNewestLevelEvenIfItAsksForTheFirst() {
+		this.level.request(FormatLevel.FIRST);
 
-	@Test
-	void aNewClusterCanAskForThePreviousLevel() {
-		this.level.request(OLDEST);
-
-		assertThat(this.level.update(OLDEST, true, Release.CURRENT)).isEqualTo(OLDEST);
-	}
-
-	@Test
-	void aNodeWithAnEmptyStorageDoesNotRaiseTheLevelOfAUsedLog() {
-		assertThat(this.level.update(OLDEST, false, Release.CURRENT)).isEqualTo(OLDEST);
-		assertThat(this.level.describe()).contains("can be rolled back", FormatLevel.PROPERTY + "=" + NEWEST);
-	}
-
-	@Test
-	void theFirstWorkflowOfAnExistingClusterDoesNotRaiseItsLevel() {
-		this.level.markAsExisting();
-
-		assertThat(this.level.update(OLDEST, true, Release.CURRENT)).isEqualTo(OLDEST);
-	}
-
-	@Test
-	void aRequestedLevelWaitsForTheLastNodeOfThePreviousRelease() {
-		this.level.request(NEWEST);
-
-		assertThat(this.level.update(OLDEST, false, Release.PREVIOUS)).isEqualTo(OLDEST);
-		assertThat(this.level.describe()).contains("once no instance of that release is left");
-		assertThat(this.level.update(OLDEST, false, Release.CURRENT)).isEqualTo(NEWEST);
-		assertThat(this.level.allows(NEWEST)).as("before the log has it").isFalse();
-	}
-
-	@Test
-	void neitherAStartingNodeNorANewClusterIsKnownToStayBelowALevel() {
-		assertThat(this.level.staysBelow(NEWEST)).isFalse();
-		this.level.update(OLDEST, true, Release.PREVIOUS);
-		assertThat(this.level.staysBelow(NEWEST)).isFalse();
-
-		this.level.markAsExisting();
-		this.level.update(OLDEST, true, Release.CURRENT);
-		assertThat(this.level.staysBelow(NEWEST)).isTrue();
-	}
-
-	@Test
-	void theLevelNeverFalls() {
-		this.level.request(OLDEST);
-
-		assertThat(this.level.update(NEWEST, false, Release.PREVIOUS)).isEqualTo(NEWEST);
-		assertThat(this.level.allows(NEWEST)).isTrue();
-		assertThat(this.level.describe()).contains("can't be rolled back");
+		assertThat(this.level.stored()).hasValue(NEWEST);
+		assertThat(this.level.allowsRollback()).isTrue();
 	}
 
 	@Test
 	void noRollbackIsPromisedBeforeTheLogWasRead() {
+		this.level.expectStore();
+
 		assertThat(this.level.stored()).isEmpty();
+		assertThat(this.level.allowsRollback()).isFalse();
 		assertThat(this.level.describe()).contains("not known");
+	}
+
+	@Test
+	void theNewestLevelAllowsARollbackAndNeverFalls() {
+		this.level.expectStore();
+		this.level.update(NEWEST);
+		this.level.update(FormatLevel.FIRST);
+
+		assertThat(this.level.allowsRollback()).isTrue();
+		assertThat(this.level.describe()).contains("level 8", "0.0.8");
 	}
 
 	@ParameterizedTest

@@ -27,8 +27,6 @@ class PeerReleasesTests {
 
 	private final List<PeerReleases> started = new ArrayList<>();
 
-	private final FormatLevel level = new FormatLevel();
-
 	private long nanos;
 
 	@Test
@@ -65,16 +63,6 @@ class PeerReleasesTests {
 		this.started.remove(upgraded);
 		startOld(3);
 		assertThat(afterTwoSeconds(first)).isEqualTo(Release.PREVIOUS);
-	}
-
-	@Test
-	void aClusterThatHadAnOldPeerIsNotNew() {
-		PeerReleases first = start(1, 2, 3);
-		start(2, 1, 3);
-		startOld(3);
-		afterTwoSeconds(first);
-
-		assertThat(this.level.update(FormatLevel.OLDEST, true, Release.CURRENT)).isEqualTo(FormatLevel.OLDEST);
 	}
 
 	@Test
@@ -118,7 +106,7 @@ class PeerReleasesTests {
 				.forEach((peer) -> connections.put(peer,
 						new PeerConnection(this.running.containsKey(peer), "", 0, 0, 0, 0)));
 			return connections;
-		}, Duration.ofSeconds(1), this.level);
+		}, Duration.ofSeconds(1));
 		this.started.add(node);
 		return node;
 	}

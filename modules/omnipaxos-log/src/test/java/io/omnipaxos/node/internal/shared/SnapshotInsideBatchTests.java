@@ -12,7 +12,6 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StoredSnapshot;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SharedSnapshot;
@@ -141,7 +140,7 @@ class SnapshotInsideBatchTests {
 		LogLoop loop = new LogLoop(this.storage, new Roster(new NodeId(2), "host", Map.of()), Map.of(LOG.name(), local),
 				(log, message) -> {
 				}, (log, installed) -> {
-				}, new FormatLevel()::markAsExisting, (failure) -> {
+				}, (failure) -> {
 				});
 		loop.round();
 		loop.offer(LOG.name(), new FetchDecided(1, null, 0));

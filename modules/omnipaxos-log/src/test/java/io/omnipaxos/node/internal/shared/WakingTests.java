@@ -12,7 +12,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.shared.LogFeed.News;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.Announcements;
@@ -51,7 +50,7 @@ class WakingTests {
 		LogLoop loop = new LogLoop(storage, new Roster(new NodeId(2), "host", Map.of()), Map.of("orders", local),
 				(log, message) -> {
 				}, (log, installed) -> {
-				}, new FormatLevel()::markAsExisting, (failure) -> {
+				}, (failure) -> {
 				});
 		loop.round();
 		Entry entry = new Entry.Command(new ProposalId(new NodeId(3), 1, 1), Payload.EMPTY);

@@ -34,8 +34,6 @@ import io.omnipaxos.work.internal.view.Diagnosis;
 import io.omnipaxos.work.internal.view.Reports;
 import org.jspecify.annotations.Nullable;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
-
 /**
  * Moves works from the heap to the database. Its methods block, and are for one thread.
  */
@@ -170,9 +168,7 @@ public final class Evictor {
 	public static List<StoredWork> copies(WorkTable works, Iterator<String> ids, long now) {
 		List<StoredWork> copies = RowWriter.copies(works, ids,
 				(id) -> !works.work(id).hasEnded() && Archive.canEvict(works, id, works.work(id)));
-		if (works.level() >= V0_1_0) {
-			copies.forEach((copy) -> copy.fault = Diagnosis.faultOf(new Reports(works, now), copy));
-		}
+		copies.forEach((copy) -> copy.fault = Diagnosis.faultOf(new Reports(works, now), copy));
 		return copies;
 	}
 

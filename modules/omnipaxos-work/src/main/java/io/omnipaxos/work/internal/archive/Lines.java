@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.omnipaxos.work.internal.heap.Shares;
-import io.omnipaxos.work.internal.previous.IdleEviction;
 import io.omnipaxos.work.internal.state.Backlog;
 import io.omnipaxos.work.internal.state.Children;
 import io.omnipaxos.work.internal.state.Levels;
@@ -18,8 +17,6 @@ import io.omnipaxos.work.internal.state.Line;
 import io.omnipaxos.work.internal.state.Line.Kind;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
-
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
 
 /**
  * What each {@link Line} has in the heap at one moment, and so what leaves and enters it.
@@ -77,12 +74,7 @@ final class Lines {
 		usage.all += work.bytes;
 		boolean held = work.worker != Work.NONE;
 		boolean queued = !held && table.isQueued(id, work);
-		if (table.level() < V0_1_0) {
-			usage(IdleEviction.rootOf(table, work).method).notBegun += ((held || queued) && !work.hasBegun())
-					? work.bytes : 0;
-			usage.retrying += (!held && work.waitsAfterFailure()) ? work.bytes : 0;
-		}
-		else if (queued && !work.cancelling && !work.hasBegun()) {
+		if (queued && !work.cancelling && !work.hasBegun()) {
 			usage.notBegun += work.bytes;
 		}
 		if (held) {
@@ -177,8 +169,7 @@ final class Lines {
 			.filter((member) -> member.place() <= place)
 			.mapToLong(Member::bytes)
 			.sum();
-		return halfShare() - ahead - ((this.level >= Levels.HALF) ? usage.held : 0)
-				- ((this.level >= NEARLY_FULL) ? usage.retrying : 0);
+		return halfShare() - ahead - ((this.level >= Levels.HALF) ? usage.held : 0);
 	}
 
 	/** Returns how many bytes of the backlogs of a method may enter its queue. */
@@ -235,9 +226,6 @@ final class Lines {
 
 		/** Those that are queued, and have no step yet. */
 		long notBegun;
-
-		/** Those that wait for their next attempt, if that keeps them in the heap. */
-		long retrying;
 
 	}
 

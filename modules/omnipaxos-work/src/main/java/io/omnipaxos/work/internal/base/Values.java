@@ -22,8 +22,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.internal.release.FormatLevel;
-import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.objects.internal.json.Flaw;
 import io.omnipaxos.objects.internal.json.JsonCodec;
 import io.omnipaxos.work.internal.base.StoredJson.Mapper;
@@ -52,14 +50,7 @@ public final class Values {
 
 	private final @Nullable Codecs own;
 
-	private final FormatLevel level;
-
 	public Values(@Nullable JsonMapper mapper) {
-		this(mapper, new FormatLevel());
-	}
-
-	public Values(@Nullable JsonMapper mapper, FormatLevel level) {
-		this.level = level;
 		this.own = (mapper != null) ? new Codecs((sorted) -> JsonCodec.inOrder(mapper, sorted)) : null;
 	}
 
@@ -159,14 +150,7 @@ public final class Values {
 			if (codecs(type) != STANDARD) {
 				throw ex;
 			}
-			String json = writeThoroughly(type, value, sorted);
-			if (this.level.staysBelow(Release.V0_1_0)) {
-				throw new IllegalArgumentException(
-						"Only the format level %s can store this value. Set '%s=%s' once you need no rollback. %s"
-							.formatted(Release.V0_1_0, FormatLevel.PROPERTY, Release.V0_1_0, ex.getMessage()),
-						ex);
-			}
-			return json;
+			return writeThoroughly(type, value, sorted);
 		}
 	}
 

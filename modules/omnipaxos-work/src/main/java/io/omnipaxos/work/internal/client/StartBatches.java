@@ -17,7 +17,7 @@ import io.omnipaxos.work.internal.state.UserCommand.StartAll;
 import io.omnipaxos.work.internal.state.UserCommand.StartAll.Declined;
 import io.omnipaxos.work.internal.state.WorkTable;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * Sends the starts of this node in their order. Those that come while a command is in
@@ -50,7 +50,7 @@ final class StartBatches {
 
 	/** Submits a {@link Start} or an {@link Enqueue}, and returns its result. */
 	CompletableFuture<Boolean> submit(UserCommand<Boolean> alone, StartOrder order) {
-		if (!this.level.allows(V0_1_0)) {
+		if (!this.level.allows(V0_0_8)) {
 			return order.send(() -> this.table.submit(alone));
 		}
 		Enqueue item = (alone instanceof Enqueue enqueue) ? enqueue : Enqueue.of((Start) alone);

@@ -194,9 +194,6 @@ public final class Attempt {
 		return new Attempt(journal, current, name, options, running, release);
 	}
 
-	/**
-	 * Waits for the rate of the method, before the step takes a connection from others.
-	 */
 	private static Claimant claim(Journal journal, Branch current) {
 		Setup setup = journal.host.setup();
 		Claimant claimant = new Claimant(journal.work.method(), journal.queuedSteps);
@@ -205,7 +202,7 @@ public final class Attempt {
 		TimeLimit.watch(current, claimant);
 		Rate rate = journal.isUndoing(current) ? null : journal.rate.getAndSet(null);
 		if (rate != null) {
-			rate.count(journal, current, claimant);
+			rate.count(claimant);
 		}
 		return claimant;
 	}

@@ -101,7 +101,7 @@ public final class Journal {
 	/** The steps of the method are over, and those for a cancelled work run. */
 	volatile boolean undoing;
 
-	/** How many of its steps wait for a connection, or for the rate of the method. */
+	/** How many of its steps wait for a connection. */
 	final AtomicInteger queuedSteps = new AtomicInteger();
 
 	/** Keeps the rate of the method, until the first step has taken it. */
@@ -240,7 +240,7 @@ public final class Journal {
 		}
 	}
 
-	public void checkTurn(Branch current) {
+	void checkTurn(Branch current) {
 		current.checkRace();
 		if (isCancelling()) {
 			throw current.leave(Why.CANCELLED, "the workflow was cancelled");
@@ -264,7 +264,7 @@ public final class Journal {
 	 * Leaves the method if its work was cancelled, paused or taken away since the last
 	 * answer.
 	 */
-	public void confirm(Branch current) {
+	void confirm(Branch current) {
 		if (System.nanoTime() - this.answered > FRESH_NANOS) {
 			heed(current, ask(current, () -> this.host.read((table) -> {
 				Work own = table.work(this.work.id(), this.turn);
@@ -373,11 +373,6 @@ public final class Journal {
 		heed(current, ask(current, () -> this.host.tell(command)));
 	}
 
-	/** Submits a command that belongs to no turn. */
-	public void announce(Branch current, Command<WorkTable, Next> command) {
-		ask(current, () -> this.host.tell(command));
-	}
-
 	/**
 	 * The same for a command that needs the work of an id, or has to know that it has
 	 * none.
@@ -431,7 +426,7 @@ public final class Journal {
 		}));
 	}
 
-	public <R> R readLocal(Branch current, Function<WorkTable, R> query) {
+	<R> R readLocal(Branch current, Function<WorkTable, R> query) {
 		return ask(current, () -> this.host.readLocal(query));
 	}
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The time of one call of {@link Steps#within}. Its clock stands still while the work is
- * queued, and while all steps of the branch wait for a connection or a rate. A stored
- * sleep can't be prolonged, so further sleeps make up for that time. Thread-safe.
+ * queued, and while all steps of the branch wait for a connection. A stored sleep can't
+ * be prolonged, so further sleeps make up for that time. Thread-safe.
  */
 final class TimeLimit {
 

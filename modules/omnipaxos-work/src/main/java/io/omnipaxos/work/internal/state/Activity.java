@@ -9,8 +9,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.work.internal.base.Names;
-import io.omnipaxos.work.internal.previous.Permits;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the workers have been doing lately. It is no part of the state, so a node only
@@ -23,8 +21,6 @@ public final class Activity {
 	/** The latest reports of the workers that have a backlog, by their numbers. */
 	final Map<Long, BacklogReport> reports = new HashMap<>();
 
-	public final Permits permits = new Permits();
-
 	public final Holds holds = new Holds();
 
 	/** How many works of each method have ended in each of its latest seconds. */
@@ -32,9 +28,6 @@ public final class Activity {
 
 	/** The id of the turn of each method that was started last, also by hand. */
 	private final Map<String, String> turns = new HashMap<>();
-
-	/** Whether a work may have a deadline, or {@code null} before that was looked up. */
-	public @Nullable Boolean hasDeadlines;
 
 	void started(String id, String method) {
 		if (Names.isTurn(id, method)) {

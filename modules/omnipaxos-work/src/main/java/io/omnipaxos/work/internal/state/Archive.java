@@ -18,11 +18,10 @@ import io.omnipaxos.objects.internal.shape.NotCompared;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.EndCounts;
-import io.omnipaxos.work.internal.previous.IdleEviction;
 import io.omnipaxos.work.internal.state.RowCounts.Fault;
 import org.jspecify.annotations.Nullable;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * What a {@link WorkTable} stores about the works that have left the heap for a table of
@@ -92,7 +91,7 @@ public final class Archive {
 		if (work.hasEnded()) {
 			return work.isFinished();
 		}
-		return (table.level() < V0_1_0) ? IdleEviction.allows(table, id, work) : work.worker == Work.NONE
+		return (table.level() < V0_0_8) ? IdleEviction.allows(table, id, work) : work.worker == Work.NONE
 				&& !Children.hasAnyInHeap(table, work) && !Backlog.mayTakeBack(table, id, work);
 	}
 
@@ -156,7 +155,7 @@ public final class Archive {
 		Backlog backlog = this.backlogs.get(work.method);
 		// In the backlog of an ancestor, further ancestors could fill the heap before the
 		// turn of a child.
-		if (work.parent != null && (table.level() < V0_1_0 || (backlog != null && Children.isRecursive(table, work)))) {
+		if (work.parent != null && (table.level() < V0_0_8 || (backlog != null && Children.isRecursive(table, work)))) {
 			return;
 		}
 		if (backlog != null) {
@@ -172,7 +171,7 @@ public final class Archive {
 	 * many, so they run ahead of the indexes.
 	 */
 	long nextPosition(WorkTable table, Applied at) {
-		if (table.level() < V0_1_0) {
+		if (table.level() < V0_0_8) {
 			return at.index();
 		}
 		this.lastPosition = Math.max(at.index(), (this.lastPosition != null) ? this.lastPosition + 1 : 0);
@@ -195,14 +194,14 @@ public final class Archive {
 	 */
 	void restarted(WorkTable table, String id, Work work, Applied at) {
 		String key = table.keyLimits.digestOf(work);
-		if (key != null && (table.level() >= V0_1_0 || this.backlogs.containsKey(Backlog.name(work.method, key)))) {
+		if (key != null && (table.level() >= V0_0_8 || this.backlogs.containsKey(Backlog.name(work.method, key)))) {
 			added(table, id, work, at);
 		}
 	}
 
 	/** A work that has failed has given up its place, too. */
 	void retried(WorkTable table, String id, Work work, Applied at) {
-		if (table.level() >= V0_1_0) {
+		if (table.level() >= V0_0_8) {
 			added(table, id, work, at);
 		}
 	}
@@ -226,7 +225,7 @@ public final class Archive {
 		Map<Long, String> first = new TreeMap<>();
 		Map<Long, String> others = new TreeMap<>();
 		this.backlogs
-			.forEach((name, backlog) -> ((table.level() >= V0_1_0 && Backlog.keyOf(name) != null) ? first : others)
+			.forEach((name, backlog) -> ((table.level() >= V0_0_8 && Backlog.keyOf(name) != null) ? first : others)
 				.putAll(backlog.take(table, ArchiveCommand.Admit.ALL, Integer.MAX_VALUE)));
 		return Stream.concat(first.values().stream(), others.values().stream()).toList();
 	}
@@ -291,16 +290,16 @@ public final class Archive {
 			this.resting.merge(work.method, new Resting(1, work.code), Resting::plus);
 			count(table, id, work, fault, 1);
 		}
-		if (backlog == null || (table.level() >= V0_1_0 && work.next() != null)) {
+		if (backlog == null || (table.level() >= V0_0_8 && work.next() != null)) {
 			at.cancelLater(id);
 		}
-		if (work.deadline != null && (backlog == null || table.level() >= V0_1_0)) {
+		if (work.deadline != null && (backlog == null || table.level() >= V0_0_8)) {
 			at.cancelLater(Names.ofDeadline(work.key));
 		}
 	}
 
 	private void count(WorkTable table, String id, Work work, @Nullable Fault fault, int change) {
-		if (table.level() >= V0_1_0) {
+		if (table.level() >= V0_0_8) {
 			this.counts = (this.counts != null) ? this.counts : new TreeMap<>();
 			this.counts.computeIfAbsent(work.method, (first) -> new RowCounts()).add(id, work, fault, change);
 			this.counts.keySet().retainAll(this.resting.keySet());
@@ -369,11 +368,11 @@ public final class Archive {
 		else {
 			this.resting.computeIfPresent(work.method, (method, before) -> before.minusOne());
 			count(table, id, work, row.fault, -1);
-			if (table.level() < V0_1_0) {
+			if (table.level() < V0_0_8) {
 				IdleEviction.setTimers(table, id, work, at);
 			}
 		}
-		if (table.level() >= V0_1_0) {
+		if (table.level() >= V0_0_8) {
 			Comeback.complete(table, id, work, (missed != null) ? missed : Set.of(), at);
 		}
 	}

@@ -9,7 +9,7 @@ import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.internal.state.Archive.Resting;
 import org.jspecify.annotations.Nullable;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * What moves works between the heap and the database. The storage tool writes
@@ -151,7 +151,7 @@ public sealed interface ArchiveCommand<R extends @Nullable Object> extends WorkC
 				if (Backlog.keyOf(this.method) == null) {
 					// Works that were taken back have lower positions than earlier ones.
 					archive.queueBehindKey(table, id,
-							(table.level() >= V0_1_0) ? archive.nextPosition(table, at) : position);
+							(table.level() >= V0_0_8) ? archive.nextPosition(table, at) : position);
 				}
 				table.run(id, table.work(id), at);
 			});

@@ -7,7 +7,7 @@ import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.data.Step.Kind;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * Keeps deadlines from cancelling works that only wait for their turn, from format level
@@ -29,13 +29,13 @@ public final class Deadlines {
 	 * A work that keeps retrying is queued again and again, and gets only one more run.
 	 */
 	static boolean spare(WorkTable table, Work work) {
-		if (table.level() < V0_1_0) {
+		if (table.level() < V0_0_8) {
 			return false;
 		}
 		return work.deadline == null || (work.queuedSince != 0 && !hasRunLate(work, work.deadline));
 	}
 
-	public static boolean hasRunLate(Work work, long deadline) {
+	private static boolean hasRunLate(Work work, long deadline) {
 		return work.steps.values().stream().anyMatch((step) -> step.kind() == Kind.RUN && step.time() > deadline);
 	}
 
@@ -54,7 +54,7 @@ public final class Deadlines {
 	 * After a crash, a step is counted when it begins, and is not reported as running.
 	 */
 	static void begunAgain(WorkTable table, String id, Work work, String name, Applied at) {
-		if (table.level() >= V0_1_0 && work.deadline != null && !name.equals(Work.METHOD)) {
+		if (table.level() >= V0_0_8 && work.deadline != null && !name.equals(Work.METHOD)) {
 			begun(table, id, work, Step.decision(), at);
 			work.queuedSince = 0;
 		}
@@ -69,11 +69,11 @@ public final class Deadlines {
 
 	/** Otherwise, its timer has neither fired nor been moved. */
 	private static boolean isNear(WorkTable table, Work work, Applied at) {
-		return table.level() >= V0_1_0 && !work.cancelling && work.deadline != null
+		return table.level() >= V0_0_8 && !work.cancelling && work.deadline != null
 				&& work.deadline - at.time().toEpochMilli() < MAX_EXTRA_MILLIS;
 	}
 
-	public static void set(String id, Work work, long time, Applied at) {
+	static void set(String id, Work work, long time, Applied at) {
 		at.later(Names.ofDeadline(work.key), Duration.ofMillis(time - at.time().toEpochMilli()),
 				new TimerCommand.TimeOut(id, work.lengthOfDeadline()));
 	}

@@ -5,7 +5,7 @@ import java.util.Locale;
 import io.omnipaxos.work.internal.base.Texts;
 import io.omnipaxos.work.internal.data.Step;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * Where a work waits while no worker holds it, in the heap or as a row. The works of a
@@ -26,7 +26,7 @@ public record Line(Kind kind, String owner) {
 			return new Line(Kind.BACKLOG, Backlog.nameOf(work));
 		}
 		boolean undo = work.cancelling || (work.deadline != null && work.deadline == placeOf(table, id, work));
-		return new Line((undo && table.level() >= V0_1_0) ? Kind.UNDO : Kind.RESTING, work.method);
+		return new Line((undo && table.level() >= V0_0_8) ? Kind.UNDO : Kind.RESTING, work.method);
 	}
 
 	/** Returns the position of a work in a backlog, or else the time when it can run. */

@@ -68,7 +68,7 @@ public final class ReadyQueues {
 	}
 
 	/** Counts a work that a worker has got. */
-	public void hold(Work work) {
+	void hold(Work work) {
 		placeOf(work);
 		of(work.method).held.merge(work.worker, 1, Integer::sum);
 	}

@@ -53,7 +53,6 @@ public sealed interface RunCommand<R extends @Nullable Object> extends WorkComma
 
 		@Override
 		public Next applyTo(WorkTable table, Applied at) {
-			table.history().activity.permits.receive(this, table);
 			table.history().activity.holds.receive(this);
 			return InTurn.super.applyTo(table, at);
 		}
@@ -267,7 +266,6 @@ public sealed interface RunCommand<R extends @Nullable Object> extends WorkComma
 		public Next applyInTurn(WorkTable table, Work work, Applied at) {
 			if (work.deadline == null) {
 				work.deadlineMillis = this.millis;
-				table.history().activity.hasDeadlines = true;
 				work.deadline = at.time().toEpochMilli() + this.millis;
 				Deadlines.set(this.id, work, work.deadline, at);
 			}

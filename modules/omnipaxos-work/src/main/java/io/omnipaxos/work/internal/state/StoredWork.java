@@ -27,7 +27,7 @@ import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
-import static io.omnipaxos.node.internal.release.Release.V0_1_0;
+import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * A copy of a work on its way to a row, or from one. Its fields are the format of the
@@ -98,7 +98,7 @@ public final class StoredWork {
 		stored.place = Line.placeOf(table, id, work);
 		Work parent = Children.parent(table, work);
 		stored.lengthOfFamily = (parent != null) ? parent.length / Math.max(1, parent.children().size()) : 0;
-		if (table.level() >= V0_1_0 && !table.incidents().of(id).isEmpty()) {
+		if (table.level() >= V0_0_8 && !table.incidents().of(id).isEmpty()) {
 			Map<String, StackTrace> stacks = new TreeMap<>();
 			stored.incidents = List.copyOf(table.incidents().of(id));
 			stored.incidents.forEach((one) -> stacks.computeIfAbsent(one.incident().stack(),

@@ -32,7 +32,6 @@ import io.omnipaxos.work.internal.data.WorkEvent;
 import io.omnipaxos.work.internal.data.WorkEvent.Assigned;
 import io.omnipaxos.work.internal.data.WorkEvent.Ended;
 import io.omnipaxos.work.internal.data.WorkEvent.WorkersChanged;
-import io.omnipaxos.work.internal.previous.EagerAssignment;
 import org.jspecify.annotations.Nullable;
 
 /** All works of the cluster, and which node runs which of them. */
@@ -418,7 +417,7 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	 * Queues a work if it may run.
 	 * @return whether a worker has got it, which only happens at format level 7
 	 */
-	public boolean assign(String id, Work work, Applied at) {
+	boolean assign(String id, Work work, Applied at) {
 		boolean wasQueued = work.state == State.WAITING && isQueued(id, work);
 		release(id, work, at);
 		work.queuedSince = (work.queuedSince != 0) ? work.queuedSince : at.time().toEpochMilli();
@@ -456,7 +455,7 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	}
 
 	/** Gives a work to a worker. */
-	public void handOut(String id, Work work, long worker, Applied at) {
+	void handOut(String id, Work work, long worker, Applied at) {
 		touch(work, at);
 		work.change(State.RUNNING, at);
 		Objects.requireNonNull(this.workers.get(worker)).works().add(id);
@@ -488,7 +487,7 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 			.forEach((method) -> admit(method, at));
 	}
 
-	public void leaveGate(String id, Work work) {
+	void leaveGate(String id, Work work) {
 		Gate gate = this.gates.get(work.method);
 		if (gate != null) {
 			gate.leave(id);

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.internal.data.Turns;
-import io.omnipaxos.work.internal.previous.EagerAssignment;
 import io.omnipaxos.work.internal.state.UserCommand.Start;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ public sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCo
 
 	}
 
-	/** Tells which methods of a node are jobs. Needs the format level of 0.1.0. */
+	/** Tells which methods of a node are jobs. Needs format level 8. */
 	record Declare(Set<String> jobs, Set<String> workflows) implements WorkerCommand<@Nullable Void> {
 
 		@Override
@@ -80,11 +79,11 @@ public sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCo
 
 	}
 
-	/** A method with a rate admits no work for a moment. */
+	/** A method with a rate admits no work for a moment. Only sent at format level 7. */
 	record Throttle(String method) implements WorkerCommand<@Nullable Void> {
 
 		/** A node repeats it about every second, which must leave no gap. */
-		public static final int SECONDS = 2;
+		private static final int SECONDS = 2;
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
@@ -205,13 +204,16 @@ public sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCo
 
 	}
 
-	/** Raises the format level. A node of an older release stops at this command. */
+	/**
+	 * Raises the format level to 8. A further level needs a new command, because release
+	 * 0.0.8 applies this one with any number, instead of stopping at it.
+	 */
 	record RaiseLevel(int level) implements WorkerCommand<@Nullable Void> {
 
 		@Override
 		public @Nullable Void applyTo(WorkTable table, Applied at) {
 			table.formatLevel = Math.max(table.level(), this.level);
-			if (table.queues == null && table.level() >= Release.V0_1_0) {
+			if (table.queues == null && table.level() >= Release.V0_0_8) {
 				EagerAssignment.end(table, at);
 			}
 			return null;

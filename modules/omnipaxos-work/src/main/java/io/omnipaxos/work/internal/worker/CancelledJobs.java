@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.internal.method.BeanMethod;
 import io.omnipaxos.work.internal.method.Setup;
@@ -92,7 +91,7 @@ final class CancelledJobs {
 		Declare own = new Declare(methods(true), methods(false));
 		return this.table.readLocal((works) -> {
 			this.declared = own.isKnownTo(works);
-			return !this.declared && works.level() >= Release.V0_1_0;
+			return !this.declared;
 		})
 			.thenCompose((needed) -> needed ? this.table.submit(own).thenRun(() -> this.declared = true)
 					: CompletableFuture.<Void>completedFuture(null));

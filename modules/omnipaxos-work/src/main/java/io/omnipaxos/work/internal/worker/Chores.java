@@ -17,12 +17,11 @@ import io.omnipaxos.work.internal.state.WorkTable;
  *
  * @param timetables the schedules, by the names of their methods
  */
-public record Chores(Replicated<WorkTable> table, FormatUpgrade format, Backpressure backpressure,
-		RetentionSettings retention, FinishedShare finished, Lookups lookups, Map<String, Timetable> timetables) {
+public record Chores(Replicated<WorkTable> table, Backpressure backpressure, RetentionSettings retention,
+		FinishedShare finished, Lookups lookups, Map<String, Timetable> timetables) {
 
 	CompletableFuture<Void> tick(long worker) {
-		Stream<CompletableFuture<?>> tasks = Stream.of(this.format.tick(), this.backpressure.tick(), limitFinished(),
-				this.lookups.tick());
+		Stream<CompletableFuture<?>> tasks = Stream.of(this.backpressure.tick(), limitFinished(), this.lookups.tick());
 		return CompletableFuture.allOf(Stream
 			.concat(tasks, this.timetables.values().stream().map((timetable) -> timetable.startDue(this.table, worker)))
 			.toArray(CompletableFuture<?>[]::new));

@@ -62,8 +62,6 @@ final class Reporter {
 
 	private boolean inFlight;
 
-	private volatile boolean open;
-
 	private volatile boolean closed;
 
 	Reporter(Replicated<WorkTable> table, Setup setup, long worker, RunThreads threads) {
@@ -73,12 +71,6 @@ final class Reporter {
 		this.threads = threads;
 		this.timers = setup.threads.callbacks();
 		this.maxBytes = Math.min(Portions.BYTES, setup.roomOfEntry() / 2);
-	}
-
-	/** The cluster has reached the format level that reports need. */
-	void open() {
-		this.open = true;
-		send();
 	}
 
 	void close() {
@@ -104,7 +96,7 @@ final class Reporter {
 	}
 
 	private synchronized boolean takes(Item item) {
-		return this.open && item.bytes() < this.maxBytes / 4 && this.items.add(item);
+		return item.bytes() < this.maxBytes / 4 && this.items.add(item);
 	}
 
 	/** Tells the state when the first step of a run no longer counts against the rate. */
@@ -130,7 +122,7 @@ final class Reporter {
 	/** Sends a report if none is in flight, and there is something to tell. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void send() {
-		Draft draft = (this.open && !this.closed) ? draft() : null;
+		Draft draft = this.closed ? null : draft();
 		if (draft != null) {
 			CompletableFuture.completedFuture(draft.report())
 				.thenCompose(this.table::submit)

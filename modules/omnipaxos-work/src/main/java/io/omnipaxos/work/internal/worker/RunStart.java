@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run that has got its thread.
  *
- * @param paused whether its method was paused while it was queued
- * @param hasRate whether its method has a rate
- * @param expected whether the state counts this run against that rate
+ * @param goesBack whether its method was paused, or has got a rate, since it was handed
+ * out
+ * @param expected whether the state counts this run against the rate of its method
  * @param queuedSince see {@link Work#queuedSince}
  */
-record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, boolean expected, long queuedSince,
+record RunStart(Snapshot work, long turn, boolean goesBack, boolean expected, long queuedSince,
 		Holds.@Nullable Hold hold) {
 
 	/** Returns {@code null} if the work has another turn by now. */
@@ -33,14 +33,15 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, boole
 			return null;
 		}
 		Gate gate = table.gates().get(work.method);
+		boolean expected = table.queues(work.method::equals).anyMatch((queue) -> queue.expected.contains(ticket.id()));
+		boolean evadesRate = gate != null && gate.perSecond > 0 && !expected && !work.cancelling;
 		return new RunStart(Objects.requireNonNull(Snapshot.of(ticket.id(), work)), ticket.turn(),
-				Next.of(table, work) == Next.PAUSE, gate != null && gate.perSecond > 0,
-				table.queues(work.method::equals).anyMatch((queue) -> queue.expected.contains(ticket.id())),
-				work.queuedSince, table.history().activity.holds.of(work));
+				evadesRate || Next.of(table, work) == Next.PAUSE, expected, work.queuedSince,
+				table.history().activity.holds.of(work));
 	}
 
-	void runOn(Host host, @Nullable Rate rate) {
-		if (this.paused) {
+	void runOn(Host host, Rate rate) {
+		if (this.goesBack) {
 			host.tell(new RunCommand.Pause(this.work.id(), this.turn, true, true));
 			return;
 		}
@@ -49,7 +50,7 @@ record RunStart(Snapshot work, long turn, boolean paused, boolean hasRate, boole
 		if (this.hold != null) {
 			this.hold.await(host.setup().clock.millis());
 		}
-		journal.rate.set(rate);
+		journal.rate.set(this.expected ? rate : null);
 		journal.queuedMillis = (this.queuedSince != 0) ? Math.max(0, host.setup().clock.millis() - this.queuedSince)
 				: 0;
 		new Run(journal).run();

@@ -253,7 +253,7 @@ public final class RunThreads {
 	}
 
 	/** Returns how many runs of a method wait for a thread. */
-	public synchronized int waiting(String method) {
+	private int waiting(String method) {
 		return this.dispatcher.waiting(method);
 	}
 

@@ -40,9 +40,7 @@ import io.omnipaxos.work.internal.data.WorkEvent.Assigned;
 import io.omnipaxos.work.internal.data.WorkEvent.Ended;
 import io.omnipaxos.work.internal.data.WorkEvent.WorkersChanged;
 import io.omnipaxos.work.internal.method.Setup;
-import io.omnipaxos.work.internal.previous.CallRate;
 import io.omnipaxos.work.internal.run.Host;
-import io.omnipaxos.work.internal.run.Rate;
 import io.omnipaxos.work.internal.run.Runs;
 import io.omnipaxos.work.internal.run.Snapshot;
 import io.omnipaxos.work.internal.run.Unwind;
@@ -236,9 +234,7 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 			}
 		});
 		this.table.readLocal(this::own).join().forEach(this.threads::add);
-		if (this.table.readLocal((works) -> works.queues != null).join()) {
-			this.reporter.open();
-		}
+		report();
 		// At the start, and when a worker has gone that may have had another release.
 		if (this.workers.isEmpty() || !workers.keySet().containsAll(this.workers.keySet())) {
 			this.release.request();
@@ -349,7 +345,7 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 		try {
 			RunStart start = this.<@Nullable RunStart>readLocal((table) -> RunStart.of(assigned, table));
 			if (start != null && isHeld()) {
-				start.runOn(this, rateOf(start));
+				start.runOn(this, (step) -> this.reporter.countCall(assigned.id(), assigned.turn(), step));
 			}
 		}
 		catch (Unwind ex) {
@@ -359,14 +355,6 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 		finally {
 			this.runs.inProgress.remove(assigned.id());
 		}
-	}
-
-	/** A work that the state has not counted was handed out before it had to. */
-	private @Nullable Rate rateOf(RunStart start) {
-		if (start.expected()) {
-			return (journal, branch, step) -> this.reporter.countCall(start.work().id(), start.turn(), step);
-		}
-		return start.hasRate() ? new CallRate(this.table, this.setup.threads.callbacks()) : null;
 	}
 
 	@Override

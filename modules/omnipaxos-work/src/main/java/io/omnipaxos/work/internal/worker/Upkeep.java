@@ -11,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.internal.method.Setup;
-import io.omnipaxos.work.internal.previous.Rebalancer;
-import io.omnipaxos.work.internal.previous.Reprieves;
 import io.omnipaxos.work.internal.run.Attempt;
 import io.omnipaxos.work.internal.run.Journal;
 import io.omnipaxos.work.internal.run.Runs;
@@ -44,10 +42,6 @@ public final class Upkeep {
 
 	private final RunThreads threads;
 
-	private final Reprieves reprieves;
-
-	private final Rebalancer rebalancer;
-
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	Upkeep(Replicated<WorkTable> table, Runs runs, Chores chores, long worker, RunThreads threads) {
@@ -57,8 +51,6 @@ public final class Upkeep {
 		this.setup = runs.setup;
 		this.worker = worker;
 		this.threads = threads;
-		this.reprieves = new Reprieves(table, this.setup, worker);
-		this.rebalancer = new Rebalancer(table, this.setup, worker, threads);
 	}
 
 	/** Sets the limits of the methods of this node. */
@@ -86,8 +78,6 @@ public final class Upkeep {
 		tasks.add(noticeCancellations());
 		tasks.add(explainQueues());
 		tasks.add(reportBacklog());
-		tasks.add(this.rebalancer.tick());
-		tasks.add(this.reprieves.update());
 		tasks.add(this.chores.tick(this.worker));
 		this.runs.inProgress.values()
 			.stream()

@@ -121,15 +121,6 @@ class LinesTests {
 	}
 
 	@Test
-	void atLevel7QueuedChildrenHoldBackFurtherParents() {
-		start("order", "parent");
-		IntStream.range(0, 6)
-			.forEach((i) -> apply(new Call(store("parent", "step " + i, Step.waiting(Kind.CHILD, "", null)),
-					"child " + i, "part", ARGUMENT)));
-		assertThat(lines(0).roomForBacklog("order")).isNotPositive();
-	}
-
-	@Test
 	void aChildWithAKeyWaitsInTheBacklogOfAnotherMethod() {
 		raise();
 		assertThat(callKeyed("part").position).isNotNull();
@@ -155,7 +146,7 @@ class LinesTests {
 	}
 
 	private void raise() {
-		apply(new RaiseLevel(Release.V0_1_0));
+		apply(new RaiseLevel(Release.V0_0_8));
 		room(100);
 	}
 

@@ -39,7 +39,7 @@ class BacklogTests {
 	BacklogTests() {
 		apply(new Join("lock", Set.of("mail", "campaign")));
 		apply(new UseTable());
-		apply(new RaiseLevel(Release.V0_1_0));
+		apply(new RaiseLevel(Release.V0_0_8));
 		report(2, List.of());
 		start("early");
 		apply(new OpenBacklog("mail"));

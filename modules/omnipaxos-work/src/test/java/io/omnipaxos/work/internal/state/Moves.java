@@ -117,7 +117,7 @@ final class Moves {
 		apply(new UseTable());
 		for (this.now = 0; this.now < EVENTS; this.now++) {
 			if (this.now == this.rise) {
-				apply(new RaiseLevel(Release.V0_1_0));
+				apply(new RaiseLevel(Release.V0_0_8));
 			}
 			happen();
 			check();
@@ -288,7 +288,7 @@ final class Moves {
 	}
 
 	private void start(String id) {
-		if (this.table.level() >= Release.V0_1_0 && this.random.nextBoolean()) {
+		if (this.table.level() >= Release.V0_0_8 && this.random.nextBoolean()) {
 			startAll(List.of(anyId(), id, anyId()));
 		}
 		else if (apply(new Start(id, METHOD, "1", null))) {

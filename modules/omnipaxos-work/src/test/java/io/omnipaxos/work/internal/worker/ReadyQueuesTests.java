@@ -10,10 +10,12 @@ import io.omnipaxos.node.state.CommandCheck;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.state.Report;
 import io.omnipaxos.work.internal.state.RunCommand.End;
+import io.omnipaxos.work.internal.state.RunCommand.Pause;
 import io.omnipaxos.work.internal.state.UserCommand.Cancel;
 import io.omnipaxos.work.internal.state.UserCommand.PauseMethod;
 import io.omnipaxos.work.internal.state.UserCommand.Retry;
 import io.omnipaxos.work.internal.state.UserCommand.Start;
+import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
 import io.omnipaxos.work.internal.state.WorkerCommand.Join;
 import io.omnipaxos.work.internal.state.WorkerCommand.Limit;
@@ -160,10 +162,24 @@ class ReadyQueuesTests {
 	}
 
 	@Test
+	void aJobThatWasHandedOutBeforeItsMethodGotARateGoesBackOnce() {
+		String id = this.cluster.enqueue("long", 10);
+		WorkTable table = this.cluster.table;
+		Work work = table.work(id);
+
+		this.cluster.apply(new Limit("long", 0, 1));
+		assertThat(RunStart.of(Ticket.of(id, work), table)).returns(true, RunStart::goesBack);
+
+		this.cluster.apply(new Pause(id, work.turn, true, true));
+		assertThat(RunStart.of(Ticket.of(id, work), table)).returns(false, RunStart::goesBack)
+			.returns(true, RunStart::expected);
+	}
+
+	@Test
 	void commandsDoTheSameOnEveryNodeAndAfterASnapshot() {
 		WorkTable table = CommandCheck.apply(WorkTable.TYPE, new Limit("mail", 0, 2), new Start("a", "mail", "1", null),
 				new Join("lock", Set.of("mail")), new Start("b", "mail", "1", null), new Start("c", "mail", "1", null),
-				new Start("d", "other", "1", null), new RaiseLevel(Release.V0_1_0),
+				new Start("d", "other", "1", null), new RaiseLevel(Release.V0_0_8),
 				new Report(2, 2, Map.of("mail", 1), List.of(new Report.Returned("b", 3)), List.of(), List.of(),
 						List.of(new End("a", 2, true, State.DONE, null))),
 				new Report(2, 1, Map.of("mail", 8), List.of(), List.of(), List.of(), List.of()),

@@ -93,7 +93,7 @@ final class SimulatedWorkers {
 	}
 
 	void raiseLevel() {
-		apply(new RaiseLevel(Release.V0_1_0));
+		apply(new RaiseLevel(Release.V0_0_8));
 	}
 
 	Node join() {

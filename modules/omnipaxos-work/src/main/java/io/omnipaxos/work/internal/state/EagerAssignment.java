@@ -1,4 +1,4 @@
-package io.omnipaxos.work.internal.previous;
+package io.omnipaxos.work.internal.state;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,23 +9,18 @@ import java.util.stream.Stream;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.data.Step;
-import io.omnipaxos.work.internal.state.Deadlines;
-import io.omnipaxos.work.internal.state.Gate;
-import io.omnipaxos.work.internal.state.ReadyQueues;
-import io.omnipaxos.work.internal.state.Work;
-import io.omnipaxos.work.internal.state.WorkTable;
 
 /**
  * Where works run at format level 7: a worker gets each one as soon as the {@link Gate}
- * of its method lets it pass, however many that worker has.
+ * of its method lets it pass, however many that worker has. Stored logs replay this.
  */
-public final class EagerAssignment {
+final class EagerAssignment {
 
 	private EagerAssignment() {
 	}
 
 	/** Gives a work to a worker if it may run, and returns whether one has it now. */
-	public static boolean assign(WorkTable table, String id, Work work, Applied at) {
+	static boolean assign(WorkTable table, String id, Work work, Applied at) {
 		Long least = table.workersWith(work.method)
 			.stream()
 			.min(Comparator.<Long, Boolean>comparing((worker) -> worker == work.failedAt)
@@ -48,7 +43,7 @@ public final class EagerAssignment {
 	}
 
 	/** Assigns the works that the gate of a method lets pass now, and returns them. */
-	public static List<String> admit(WorkTable table, String method, Applied at) {
+	static List<String> admit(WorkTable table, String method, Applied at) {
 		Gate gate = table.gates().get(method);
 		List<String> admitted = (gate != null) ? gate.admit(method, at) : List.of();
 		admitted.forEach((id) -> table.assign(id, table.work(id), at));
@@ -59,7 +54,7 @@ public final class EagerAssignment {
 	 * Hands over to the {@link ReadyQueues}. Workers keep what they have, and return
 	 * their surplus to the front of the queues.
 	 */
-	public static void end(WorkTable table, Applied at) {
+	static void end(WorkTable table, Applied at) {
 		agreeOnWaits(table);
 		List<String> ready = Stream
 			.concat(table.unassigned().stream(), table.gates().values().stream().flatMap((gate) -> gate.queue.stream()))
@@ -77,7 +72,7 @@ public final class EagerAssignment {
 		table.reassign(ready, at);
 	}
 
-	/** The works that workers have may all still wait for their {@link Permits}. */
+	/** The works that workers have may all still wait for the rate. */
 	private static void reserveRate(String method, Gate gate, Map<Long, Integer> held, Applied at) {
 		int works = held.values().stream().mapToInt(Integer::intValue).sum();
 		if (gate.perSecond > 0 && works > 0) {
