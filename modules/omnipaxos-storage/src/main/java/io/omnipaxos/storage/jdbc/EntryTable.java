@@ -63,15 +63,18 @@ final class EntryTable {
 		long bytes = 0;
 		try (PreparedStatement statement = this.connection.prepareStatement(INSERT)) {
 			for (EntryBlock block : EntryBlock.of(from, entries, BLOCK_BYTES)) {
-				addRows(statement, block);
+				insertRows(statement, block);
 				bytes += block.bytes().length;
 			}
-			statement.executeBatch();
 		}
 		return bytes;
 	}
 
-	private void addRows(PreparedStatement statement, EntryBlock block) throws SQLException {
+	/**
+	 * Rows are so large that a batch would gain little. PostgreSQL's driver quotes the
+	 * data of a batch that fails, and a pool logs that.
+	 */
+	private void insertRows(PreparedStatement statement, EntryBlock block) throws SQLException {
 		byte[] bytes = block.bytes();
 		int parts = (bytes.length + ROW_BYTES - 1) / ROW_BYTES;
 		for (int part = 0; part < parts; part++) {
@@ -82,7 +85,7 @@ final class EntryTable {
 			statement.setInt(4, parts);
 			statement.setBytes(5,
 					(parts == 1) ? bytes : Arrays.copyOfRange(bytes, start, Math.min(bytes.length, start + ROW_BYTES)));
-			statement.addBatch();
+			statement.executeUpdate();
 		}
 	}
 

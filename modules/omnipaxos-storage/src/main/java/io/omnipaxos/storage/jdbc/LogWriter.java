@@ -114,11 +114,10 @@ final class LogWriter {
 			this.connection.commit();
 		}
 		catch (SQLException ex) {
-			SQLException failure = SqlFailures.unbatched(ex);
-			if (!SqlFailures.isDatabaseClosed(failure)) {
-				rollback(failure);
+			if (!SqlFailures.isDatabaseClosed(ex)) {
+				rollback(ex);
 			}
-			throw judged(failure);
+			throw judged(ex);
 		}
 		catch (RuntimeException | Error ex) {
 			rollback(ex);

@@ -81,9 +81,8 @@ final class SnapshotTable {
 				statement.setLong(2, number);
 				statement.setLong(3, chunk.offset());
 				statement.setBytes(4, chunk.toBytes(number));
-				statement.addBatch();
+				statement.executeUpdate();
 			}
-			statement.executeBatch();
 		}
 	}
 

@@ -2,10 +2,8 @@ package io.omnipaxos.storage.jdbc;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
-import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Set;
 
 import io.omnipaxos.core.storage.StorageException;
@@ -39,19 +37,6 @@ final class SqlFailures {
 	 */
 	static boolean isDatabaseClosed(Throwable failure) {
 		return SqlFault.of(failure) == SqlFault.CLOSED;
-	}
-
-	/**
-	 * Returns the cause of a failed batch. PostgreSQL's driver includes the whole batch
-	 * in its message. Entries may be confidential and have megabytes, so they must not be
-	 * logged.
-	 */
-	static SQLException unbatched(SQLException failure) {
-		if (!(failure instanceof BatchUpdateException)) {
-			return failure;
-		}
-		return (failure.getCause() instanceof SQLException cause) ? cause
-				: Objects.requireNonNullElse(failure.getNextException(), failure);
 	}
 
 	/** Returns whether the server responds on a connection within a second. */

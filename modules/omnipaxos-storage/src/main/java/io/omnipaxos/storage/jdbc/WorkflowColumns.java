@@ -40,12 +40,13 @@ final class WorkflowColumns {
 
 	/**
 	 * With an array for each column, PostgreSQL plans one short statement for any number
-	 * of rows. After the deadline, the revision is null, which the table refuses.
+	 * of rows. After the deadline, the revision is no number. For a null, the error would
+	 * quote the row.
 	 */
 	private static final String ARRAYS = """
-			select %s, case when %%s < deadline then revision end
+			select %s, (case when %%s < deadline then revision else 'the deadline has passed' end)::bigint
 			from unnest(?, ?::bigint[], ?, ?, ?, ?::timestamptz[], ?::timestamptz[], ?, ?, ?, ?, ?, ?::bigint[],
-			?::integer[], ?, ?::bigint[], ?::bigint[]) fresh (%1$s, deadline, revision)"""
+			?::integer[], ?, ?::bigint[], ?) fresh (%1$s, deadline, revision)"""
 		.formatted(ALL.replace(", revision", ""));
 
 	/**

@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -23,6 +25,8 @@ import javax.sql.DataSource;
 final class FaultyDataSource {
 
 	private final DataSource real;
+
+	private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
 	private final Map<String, Queue<Consumer<Connection>>> hooks = new HashMap<>();
 
@@ -68,6 +72,11 @@ final class FaultyDataSource {
 		this.countdown = -1;
 		this.countdownAfterwards = -1;
 		return failed;
+	}
+
+	/** Returns what the driver has thrown. */
+	List<Throwable> failures() {
+		return this.failures;
 	}
 
 	DataSource dataSource() {
@@ -128,11 +137,12 @@ final class FaultyDataSource {
 		throw new SQLException("Connection reset", "08006");
 	}
 
-	private static Object call(Object target, Method method, Object[] args) throws Throwable {
+	private Object call(Object target, Method method, Object[] args) throws Throwable {
 		try {
 			return method.invoke(target, args);
 		}
 		catch (InvocationTargetException ex) {
+			this.failures.add(ex.getCause());
 			throw ex.getCause();
 		}
 	}

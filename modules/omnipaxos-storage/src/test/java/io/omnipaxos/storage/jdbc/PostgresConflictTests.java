@@ -83,7 +83,8 @@ class PostgresConflictTests {
 			other.execute("select * from omnipaxos_log for update");
 			FutureTask<Boolean> locking = new FutureTask<>(
 					() -> other.execute("lock table omnipaxos_entries in access exclusive mode; commit"));
-			this.writer.before("executeBatch", 1, (writing) -> {
+			// The first statement deletes the block that is cut.
+			this.writer.before("executeUpdate", 2, (writing) -> {
 				new Thread(locking).start();
 				await().atMost(PATIENCE).until(() -> sessionsThatWait("Lock") == 1);
 			});
@@ -125,6 +126,24 @@ class PostgresConflictTests {
 
 		String schema = this.database.getCurrentSchema();
 		assertThat(Postgres.count("select last_value from %s.attempts".formatted(schema))).isGreaterThan(5);
+		goesOn();
+	}
+
+	/** A pool logs the exception that it gets from the driver. */
+	@Test
+	void thePoolSeesNoEntriesWhenAConnectionBreaks() {
+		LogRows.execute(this.pool, """
+				create sequence attempts;
+				create function hang_up() returns trigger language plpgsql as $$
+				begin
+					perform pg_terminate_backend(pg_backend_pid()) where nextval('attempts') = 1;
+					return new;
+				end $$;
+				create trigger hang_up before insert on omnipaxos_entries for each row execute function hang_up()""");
+
+		this.storage.write(List.of(new Append(3, commands(103, 110))));
+
+		assertThat(this.writer.failures()).isNotEmpty().noneMatch((failure) -> failure.toString().contains("::bytea"));
 		goesOn();
 	}
 

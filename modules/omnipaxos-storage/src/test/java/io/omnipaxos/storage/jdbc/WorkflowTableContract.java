@@ -98,6 +98,14 @@ abstract class WorkflowTableContract {
 	}
 
 	@Test
+	void theErrorOfALateWriteQuotesNoValue() {
+		WorkflowRow row = new WorkflowRow(waiting("a", 1).head(), "pay", "\"token-4711\"", null, "[]", "{}");
+
+		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> this.table.write(List.of(row), 0))
+			.withMessageNotContaining("token-4711");
+	}
+
+	@Test
 	void similarIdsHaveTheirOwnRows() {
 		List<String> ids = List.of("a", "a ", "A", "ä", "a\0", "a\uffff", "a\uffff\u0800", "a😀", "a😁", "a\ud83d",
 				"a?", "a%", "a_", "a!", "a\\", "a'", "😀".repeat(100), "\0".repeat(200));
