@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Event;
@@ -81,25 +82,33 @@ final class EventMethods {
 	/** Calls the method that starts over, and returns what the transaction returns. */
 	boolean startOver(Object state, Transaction transaction) {
 		checkStartOver(state.getClass());
-		return Objects.requireNonNull(this.startOver).call(state, transaction);
+		return Objects.requireNonNull(this.startOver).call(state, transaction, UnaryOperator.identity());
 	}
 
-	/** Returns whether one transaction for events would begin outside of some advice. */
+	/**
+	 * Returns whether one transaction for events would enclose advice that must stay
+	 * outside.
+	 */
 	boolean wouldEncloseAdvice(List<? extends Event<?>> events) {
-		if (this.taking.stream().noneMatch((one) -> one.method().hasOuterAdvice())) {
+		if (this.taking.stream().noneMatch((one) -> one.method().needsOwnTransaction())) {
 			return false;
 		}
 		List<Call> calls = calls(events);
-		return calls.size() > 1 && calls.stream().anyMatch((call) -> call.method().hasOuterAdvice());
+		return calls.size() > 1 && calls.stream().anyMatch((call) -> call.method().needsOwnTransaction());
 	}
 
-	/** Passes events on in one transaction, and returns what that returns. */
-	boolean take(List<? extends Event<?>> events, Transaction transaction) {
+	/**
+	 * Passes events on in one transaction, and returns what that returns.
+	 * @param swallowed returns what to throw for a failure that advice has swallowed
+	 */
+	boolean take(List<? extends Event<?>> events, Transaction transaction, UnaryOperator<Exception> swallowed) {
 		List<Call> calls = calls(events);
 		if (calls.size() == 1) {
-			return calls.get(0).method().call(calls.get(0).argument(), transaction);
+			return calls.get(0).method().call(calls.get(0).argument(), transaction, swallowed);
 		}
-		return transaction.run(() -> calls.forEach((call) -> call.method().call(call.argument())));
+		boolean moved = transaction.run(() -> calls.forEach((call) -> call.method().call(call.argument())));
+		calls.forEach((call) -> call.method().afterCommit(call.argument()));
+		return moved;
 	}
 
 	/** Keeps the order of the events, and passes as many at once as possible. */

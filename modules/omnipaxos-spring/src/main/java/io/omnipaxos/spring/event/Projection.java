@@ -28,7 +28,8 @@ import org.springframework.stereotype.Component;
  * a node crashes. Nodes that share a database share the position.
  * <p>
  * With advice that runs before the transaction, each call has its own transaction, which
- * is slower than a batch. The calls for one command still share one, so their advice runs
+ * is slower than a batch. Exception translation, validation and {@code @CacheEvict} keep
+ * the batches. The calls for one command always share a transaction, so their advice runs
  * inside it. A new type of event arrives once all nodes are upgraded.
  *
  * @since 0.1.0

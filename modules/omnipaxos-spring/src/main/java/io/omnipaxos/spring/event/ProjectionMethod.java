@@ -4,7 +4,9 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 
+import io.omnipaxos.spring.internal.AdvicePlace;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.OuterAdvice;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +24,16 @@ record ProjectionMethod(Object bean, Method method, @Nullable OuterAdvice advice
 		return new ProjectionMethod(bean, found.callableOn(bean), OuterAdvice.of(beans, bean, found).orElse(null));
 	}
 
-	boolean hasOuterAdvice() {
-		return this.advice != null;
+	boolean needsOwnTransaction() {
+		return this.advice != null && this.advice.place() == AdvicePlace.AROUND;
+	}
+
+	/** Repeats the evictions of a call in a shared transaction, without the method. */
+	void afterCommit(Object argument) {
+		OuterAdvice outer = this.advice;
+		if (outer != null && outer.place() == AdvicePlace.AFTER_COMMIT) {
+			run(() -> outer.call(() -> call(argument), (skipped) -> null, UnaryOperator.identity()));
+		}
 	}
 
 	/** Calls it in the current transaction. */
@@ -31,8 +41,11 @@ record ProjectionMethod(Object bean, Method method, @Nullable OuterAdvice advice
 		return AnnotatedMethod.call(this.method, this.bean, argument);
 	}
 
-	/** Calls it in a transaction inside its advice, and returns what that returns. */
-	boolean call(Object argument, Transaction transaction) {
+	/**
+	 * Calls it in a transaction inside its advice, and returns what that returns.
+	 * @param swallowed returns what to throw for a failure that the advice has swallowed
+	 */
+	boolean call(Object argument, Transaction transaction, UnaryOperator<Exception> swallowed) {
 		OuterAdvice outer = this.advice;
 		if (outer == null) {
 			return transaction.run(() -> call(argument));
@@ -47,7 +60,7 @@ record ProjectionMethod(Object bean, Method method, @Nullable OuterAdvice advice
 				run(rest);
 			}
 			return null;
-		}));
+		}, swallowed));
 		// Advice may also skip the method.
 		return moved.isEmpty() ? transaction.run(() -> {
 		}) : moved.get(0);

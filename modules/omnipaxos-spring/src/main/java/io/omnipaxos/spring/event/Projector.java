@@ -276,7 +276,8 @@ final class Projector {
 		this.position = null;
 		try {
 			warnOfAdvice(events);
-			noteMove(to, this.methods.take(events, (work) -> this.positions.move(from, to, work)));
+			noteMove(to,
+					this.methods.take(events, (work) -> this.positions.move(from, to, work), this::explainSwallowed));
 		}
 		catch (RuntimeException ex) {
 			if (!single && !isOutage(ex)) {
@@ -291,6 +292,18 @@ final class Projector {
 			}
 			skip(from, to, events, ex);
 		}
+	}
+
+	/** The author of the advice expects the projection to continue. */
+	private Exception explainSwallowed(Exception failure) {
+		if (this.settings.skip() || Outage.isReasonOf(failure)) {
+			return failure;
+		}
+		return new IllegalStateException(
+				("The transaction was rolled back, so the event has to be repeated. To continue"
+						+ " without such events, set attempts and skip = true in @Projection. Advice has swallowed %s")
+					.formatted(failure),
+				failure);
 	}
 
 	/** A position can't stand between the events of one command. */

@@ -3,13 +3,18 @@ package io.omnipaxos.spring.internal;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
@@ -35,10 +40,16 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
  */
 public final class OuterAdvice {
 
+	private static final Logger logger = LoggerFactory.getLogger(OuterAdvice.class);
+
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
 
 	private final AnnotatedMethod found;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	private volatile AdvicePlace place = AdvicePlace.AROUND;
 
 	private OuterAdvice(AnnotatedMethod found) {
 		this.found = found;
@@ -75,6 +86,10 @@ public final class OuterAdvice {
 		if (last == null || last.proxy().isFrozen()) {
 			return false;
 		}
+		this.place = Collections.max(chain.stream()
+			.limit(outer)
+			.map((link) -> AdvicePlace.of(link.advisor().getAdvice(), this.found))
+			.toList());
 		Boundary boundary = new Boundary();
 		last.proxy()
 			.addAdvisor(last.proxy().indexOf(last.advisor()) + 1, new DefaultPointcutAdvisor(boundary, boundary));
@@ -111,25 +126,48 @@ public final class OuterAdvice {
 			.count();
 	}
 
+	/** Returns the place that suits all of the advice. */
+	public AdvicePlace place() {
+		return this.place;
+	}
+
 	/**
 	 * Calls the method through its advice.
 	 * @param proxy calls the bean's proxy
-	 * @param transaction is called whenever the advice proceeds, which it need not do
-	 * @throws Exception also if the last transaction has failed, and the advice has
-	 * swallowed that
+	 * @param transaction is called whenever the advice proceeds on this thread, which it
+	 * need not do
+	 * @param swallowed returns what to throw if the last transaction has failed, and the
+	 * advice has swallowed that
 	 */
-	public @Nullable Object call(Callable<@Nullable Object> proxy, Transaction transaction) throws Exception {
+	public @Nullable Object call(Callable<@Nullable Object> proxy, Transaction transaction,
+			UnaryOperator<Exception> swallowed) throws Exception {
 		Call call = new Call(transaction);
 		this.current.set(call);
 		try {
 			Object result = proxy.call();
 			if (call.failure != null) {
-				throw asException(call.failure);
+				throw swallowed.apply(asException(call.failure));
+			}
+			if (!call.proceeded) {
+				warnOfBypass();
 			}
 			return result;
 		}
 		finally {
 			this.current.remove();
+		}
+	}
+
+	/**
+	 * Transactions are recognized by their order when a call is repeated. Those on other
+	 * threads have no reliable order, so taking them over could lose one.
+	 */
+	private void warnOfBypass() {
+		if (this.warned.compareAndSet(false, true)) {
+			logger.warn("The advice of {} has returned without proceeding on the calling thread. That is fine if it has"
+					+ " skipped the method. If it runs the method on another thread, or past the proxy, the changes can"
+					+ " commit twice after a failure. To have them commit once, proceed on the same thread",
+					this.found.method());
 		}
 	}
 
@@ -155,6 +193,8 @@ public final class OuterAdvice {
 
 		private final Transaction transaction;
 
+		private boolean proceeded;
+
 		private @Nullable Throwable failure;
 
 		Call(Transaction transaction) {
@@ -169,9 +209,11 @@ public final class OuterAdvice {
 			return advice.equals(OuterAdvice.this);
 		}
 
+		/** Either method may be a bridge, as for a method of a package-private class. */
 		@Override
 		public boolean matches(Method method, Class<?> type) {
-			return AopUtils.getMostSpecificMethod(method, type).equals(OuterAdvice.this.found.method());
+			return AopUtils.getMostSpecificMethod(method, type)
+				.equals(AopUtils.getMostSpecificMethod(OuterAdvice.this.found.method(), type));
 		}
 
 		@Override
@@ -182,6 +224,7 @@ public final class OuterAdvice {
 			}
 			// The method may call itself through its proxy.
 			OuterAdvice.this.current.remove();
+			call.proceeded = true;
 			call.failure = null;
 			try {
 				return call.transaction.run(() -> proceed((ProxyMethodInvocation) invocation));

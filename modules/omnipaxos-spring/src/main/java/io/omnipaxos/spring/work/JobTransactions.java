@@ -11,6 +11,8 @@ import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.internal.AdvisedJob;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -31,6 +33,8 @@ import org.springframework.util.StringUtils;
  */
 record JobTransactions(ConfigurableListableBeanFactory beans) {
 
+	private static final Logger logger = LoggerFactory.getLogger(JobTransactions.class);
+
 	private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
 			TransactionDefinition.PROPAGATION_MANDATORY);
 
@@ -45,7 +49,14 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 		AnnotationTransactionAttributeSource source = new AnnotationTransactionAttributeSource(false);
 		source.setEmbeddedValueResolver(new EmbeddedValueResolver(this.beans));
 		TransactionAttribute declared = source.getTransactionAttribute(job.method(), job.type());
-		if (declared == null || declared.isReadOnly()) {
+		if (declared == null) {
+			logger.warn(
+					"The job {} has no transaction, so its changes can commit twice. Spring does not apply the"
+							+ " @Transactional of {} to a method that the class inherits. Annotate the method instead",
+					job.method(), job.type().getName());
+			return UnaryOperator.identity();
+		}
+		if (declared.isReadOnly()) {
 			return UnaryOperator.identity();
 		}
 		if (SEPARATE.contains(declared.getPropagationBehavior())) {
@@ -100,7 +111,7 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 
 		@Override
 		public @Nullable Object call(Callable<@Nullable Object> bean, Transaction transaction) throws Exception {
-			return this.advice.call(bean, transaction::run);
+			return this.advice.call(bean, transaction::run, UnaryOperator.identity());
 		}
 
 	}

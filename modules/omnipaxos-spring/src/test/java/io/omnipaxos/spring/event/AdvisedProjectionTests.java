@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.event;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -7,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
 import io.omnipaxos.spring.event.Seats.Returned;
@@ -20,10 +22,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Role;
+import org.springframework.dao.annotation.PersistenceExceptionTranslationPostProcessor;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +80,31 @@ class AdvisedProjectionTests {
 		}
 	}
 
+	@Test
+	void theStatusNamesASwallowedFailureAndTheWayOut() {
+		try (ProjectingApplication application = start(Tickets.class)) {
+			await().until(() -> application.bean(Outer.class).guard().calls.contains("startOver outside"));
+			application.seats().submit(new Book("invalid", "Ann")).join();
+
+			await().untilAsserted(() -> assertThat(application.seats().log().subscriptions().toString())
+				.contains("swallowed java.lang.IllegalArgumentException: No such seat", "skip = true"));
+		}
+	}
+
+	@Test
+	void translationAndEvictionKeepTheBatchAndTheCacheIsEmptyAfterItsCommit() {
+		try (ProjectingApplication application = new ProjectingApplication(new MemoryStorageFactory("data", 0),
+				this.database, Caching.class, ConcurrentMapCacheManager.class,
+				PersistenceExceptionTranslationPostProcessor.class, Stock.class)) {
+			application.orders().appendAll(Collections.nCopies(100, new Order("tea", 1))).join();
+
+			List<Integer> commits = application.bean(Stock.class).commits();
+			await().until(() -> commits.contains(100));
+			assertThat(commits).hasSizeLessThan(50);
+			await().until(() -> application.bean(CacheManager.class).getCache("stock").get("tea") == null);
+		}
+	}
+
 	private ProjectingApplication start(Class<?> projection) {
 		return new ProjectingApplication(new MemoryStorageFactory("data", 0), this.database, Proxies.class, Outer.class,
 				projection);
@@ -82,6 +116,45 @@ class AdvisedProjectionTests {
 
 	@EnableTransactionManagement
 	static class Proxies {
+
+	}
+
+	@EnableCaching(proxyTargetClass = true)
+	static class Caching {
+
+	}
+
+	@Repository
+	@Projection(name = "stock")
+	static class Stock implements TransactionSynchronization {
+
+		private final CacheManager caches;
+
+		private final List<Integer> commits = new CopyOnWriteArrayList<>();
+
+		private int calls;
+
+		Stock(CacheManager caches) {
+			this.caches = caches;
+		}
+
+		@OnEvents
+		@CacheEvict(cacheNames = "stock", key = "#p0.item")
+		public void ordered(Order order) {
+			this.calls++;
+			TransactionSynchronizationManager.registerSynchronization(this);
+		}
+
+		@Override
+		public void beforeCommit(boolean readOnly) {
+			this.caches.getCache("stock").put("tea", "what a reader has found before the commit");
+			this.commits.add(this.calls);
+		}
+
+		/** Returns the number of calls at each commit. */
+		List<Integer> commits() {
+			return this.commits;
+		}
 
 	}
 
@@ -135,6 +208,9 @@ class AdvisedProjectionTests {
 		@OnEvents
 		void booked(Booked event) {
 			this.jdbc.update("INSERT INTO ticket VALUES (?, ?)", event.seat(), event.customer());
+			if (event.seat().equals("invalid")) {
+				throw new IllegalArgumentException("No such seat");
+			}
 			if (event.seat().equals("fails once") && !this.failed.getAndSet(true)) {
 				throw new IllegalArgumentException("Not yet");
 			}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.core.model.ClusterConfig;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +35,8 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Scope;
@@ -57,8 +62,10 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** Durable methods without steps, in an application with a single node and a database. */
+@Isolated("Captures the output")
 class JobTests {
 
 	private final OmniPaxosNode node = OmniPaxosNode
@@ -176,6 +183,37 @@ class JobTests {
 
 		assertThatThrownBy(() -> this.work.result(id, String.class).join()).hasMessageContaining("No invoice");
 		assertThat(rows()).isEmpty();
+	}
+
+	@Test
+	void aJobOfAPackagePrivateSuperclassCommitsWithItsResult() {
+		start(Inheriting.class, (call) -> isInTransaction() + " " + call.proceed());
+
+		assertThat(this.work.result(this.work.enqueue(Inheriting::bill, 0).join(), String.class).join())
+			.isEqualTo("false true");
+		assertThat(this.jdbc.sql("SELECT content FROM omnipaxos_work_step").query(String.class).list()).hasSize(1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void adviceThatChangesTheThreadGetsAWarning(CapturedOutput output) {
+		start(Inheriting.class, (call) -> {
+			FutureTask<@Nullable Object> elsewhere = new FutureTask<>(() -> assertDoesNotThrow(call::proceed));
+			new Thread(elsewhere).start();
+			return elsewhere.get();
+		});
+
+		assertThat(this.work.result(this.work.enqueue(Inheriting::bill, 0).join(), String.class).join())
+			.isEqualTo("true");
+		assertThat(output).contains("bill(int) has returned without proceeding", "commit twice");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aJobThatTheTransactionOfItsSubclassDoesNotCoverGetsAWarning(CapturedOutput output) {
+		start(Uncovered.class);
+
+		assertThat(output).contains("tick() has no transaction");
 	}
 
 	@Test
@@ -409,6 +447,26 @@ class JobTests {
 		Scoped(JdbcClient jdbc) {
 			super(jdbc);
 		}
+
+	}
+
+	abstract static class Billing {
+
+		@Durable
+		@Transactional
+		public String bill(int number) {
+			return String.valueOf(isInTransaction());
+		}
+
+	}
+
+	/** The compiler gives it a bridge to the method. */
+	public static class Inheriting extends Billing {
+
+	}
+
+	@Transactional
+	static class Uncovered extends Ticks {
 
 	}
 
