@@ -86,7 +86,8 @@ public interface DurableWork {
 	 * are still being stored. Wait for the future then, also in a step.
 	 * @param job reference to a method of a bean, such as {@code Receipts::send}
 	 * @param arguments any number of arguments. They are copied before this returns, so
-	 * their JSON has to fit into the heap
+	 * their JSON has to fit into the heap. Otherwise, all are refused with a
+	 * {@link WorkRefusedException}, which is thrown in a transaction
 	 * @return future of the ids in the order of the arguments, which completes once the
 	 * cluster or the transaction has stored all jobs. It fails as that of {@code enqueue}
 	 * does, or with a {@link PartlyEnqueuedException} if the first jobs have started

@@ -4,6 +4,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -54,6 +55,19 @@ class FootprintTests {
 		applyAndCompare((id) -> new Send(id, "note", "€".repeat(5000), "key"));
 		applyAndCompare((id) -> end(id + "/part"));
 		applyAndCompare(this::end);
+	}
+
+	/**
+	 * The size of finished works decides which are kept, so all releases must agree on
+	 * it.
+	 */
+	@Test
+	void aTraceCountsUntilItsWorkHasFinished() {
+		apply(new Join("lock", Set.of(METHOD)));
+		applyAndCompare((id) -> new Start(id, METHOD, "1", Map.of("request", id + "x".repeat(7000))));
+		applyAndCompare(this::end);
+
+		assertThat(this.table.work("order-0").bytes).isEqualTo(480 + "order-0".length() + 90);
 	}
 
 	@Test

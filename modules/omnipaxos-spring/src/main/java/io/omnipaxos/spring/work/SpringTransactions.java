@@ -24,6 +24,7 @@ import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkTransactions;
 import io.omnipaxos.work.internal.ConnectionPool;
 import io.omnipaxos.work.internal.DeferredStarts;
+import io.omnipaxos.work.internal.KeepsStarts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,7 @@ import org.springframework.util.ClassUtils;
  * store their starts in {@link WorkTables}. Others can only pass them on after the
  * commit.
  */
-final class SpringTransactions implements WorkTransactions, ConnectionPool.Source {
+final class SpringTransactions implements WorkTransactions, KeepsStarts, ConnectionPool.Source {
 
 	private static final Logger logger = LoggerFactory.getLogger(SpringTransactions.class);
 
@@ -170,6 +171,11 @@ final class SpringTransactions implements WorkTransactions, ConnectionPool.Sourc
 	@Override
 	public void deferAll(List<String> starts, Consumer<CompletableFuture<?>> committed) {
 		TransactionStarts.current(this.outbox).add(starts, committed);
+	}
+
+	@Override
+	public CompletableFuture<?> startsReleased() {
+		return TransactionStarts.current(this.outbox).released();
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
@@ -48,6 +49,12 @@ final class StartRelay {
 	/** Each query may scan the table, so it reads more rows than are removed at once. */
 	private static final int STEPS_READ = 10_000;
 
+	/**
+	 * Their keys take a few percent of the heap. So the largest transaction that fits
+	 * into this heap needs about four scans.
+	 */
+	private static final int STARTS_LISTED = (int) Math.min(Runtime.getRuntime().maxMemory() / 4096, 10_000_000);
+
 	private final WorkTables tables;
 
 	private final WorkRunner runner;
@@ -59,6 +66,9 @@ final class StartRelay {
 
 	/** Where to continue, so that starts that stay don't hold back later ones. */
 	private volatile StartRow position = StartRow.BEFORE_ALL;
+
+	/** The rest of the last scan, while the cluster has no room for it. */
+	private volatile List<StartRow> delayed = List.of();
 
 	/** Keys of the starts that the cluster has, and whose rows are still there. */
 	private final List<String> done = new ArrayList<>();
@@ -138,8 +148,8 @@ final class StartRelay {
 		}
 		try {
 			attempt(() -> {
-				while (this.tables.isUsable() && passPage(passed != null)) {
-					logger.debug("More starts wait in the table");
+				if (this.tables.isUsable()) {
+					passAll(passed != null);
 				}
 			});
 		}
@@ -148,32 +158,59 @@ final class StartRelay {
 		}
 	}
 
-	/** Returns whether there may be more. */
-	private boolean passPage(boolean requested) {
-		this.tables.removeStarts(takeDone());
-		List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis(),
-				requested);
-		boolean more = starts.size() == WorkTables.PAGE;
-		if (!more) {
-			this.position = StartRow.BEFORE_ALL;
+	/** The first scan lists only one page, because that may be all that gets through. */
+	private void passAll(boolean requested) {
+		List<StartRow> rest = this.delayed;
+		this.delayed = List.of();
+		passListed(rest);
+		for (int most = WorkTables.PAGE;; most = STARTS_LISTED) {
+			List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis(),
+					requested, most);
+			if (starts.size() < WorkTables.PAGE) {
+				this.position = StartRow.BEFORE_ALL;
+				passListed(starts);
+				return;
+			}
+			passListed(starts);
 		}
+	}
+
+	private void passListed(List<StartRow> starts) {
+		for (int from = 0; from < starts.size(); from += WorkTables.PAGE) {
+			try {
+				passPage(starts.subList(from, Math.min(from + WorkTables.PAGE, starts.size())));
+			}
+			catch (CompletionException ex) {
+				if (ex.getCause() instanceof OverloadedException) {
+					this.delayed = starts.subList(from, starts.size());
+				}
+				throw ex;
+			}
+		}
+	}
+
+	/** Skips the rows that were removed since the scan. */
+	private void passPage(List<StartRow> page) {
+		this.tables.removeStarts(takeDone());
+		Map<String, String> contents = this.tables.contentsOf(page.stream().map(StartRow::key).toList());
+		List<String> keys = page.stream().map(StartRow::key).filter(contents::containsKey).toList();
 		Iterator<CompletableFuture<Void>> answers = ((DeferredStarts) this.runner.work())
-			.startStored(starts.stream().map(StartRow::content).toList())
+			.startStored(keys.stream().map(contents::get).toList())
 			.iterator();
 		Map<String, CompletableFuture<Boolean>> started = new LinkedHashMap<>();
-		starts.forEach((start) -> started.put(start.key(), answers.next().thenApply((passed) -> true)));
+		keys.forEach((key) -> started.put(key, answers.next().thenApply((passed) -> true)));
 		try {
 			finish(started);
 		}
 		catch (CompletionException ex) {
+			StartRow last = page.get(page.size() - 1);
 			// The next page must not overtake a start that has only met an outage.
-			if (more && !starts.get(WorkTables.PAGE - 1).own()
+			if (page.size() == WorkTables.PAGE && !last.own()
 					&& started.values().stream().allMatch(StartRelay::isSettled)) {
-				this.position = starts.get(WorkTables.PAGE - 1);
+				this.position = last;
 			}
 			throw ex;
 		}
-		return more;
 	}
 
 	private static boolean isSettled(CompletableFuture<Boolean> start) {

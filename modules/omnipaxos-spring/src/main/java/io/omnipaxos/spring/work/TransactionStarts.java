@@ -49,11 +49,16 @@ final class TransactionStarts implements TransactionSynchronization {
 
 	private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
+	private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
 	/** What has become of the rows, by their keys. */
 	private Map<String, Committed> rows = Map.of();
 
-	/** Completes when the cluster has the starts, or it is too late to wait for that. */
-	private CompletableFuture<?> awaited = CompletableFuture.completedFuture(null);
+	/** Completes when each committed start was passed on, or that has failed. */
+	private CompletableFuture<?> passed = CompletableFuture.completedFuture(null);
+
+	/** Completes with that, or when it is too late to wait for it. */
+	private CompletableFuture<?> awaited = this.passed;
 
 	private TransactionStarts(Outbox outbox) {
 		this.outbox = outbox;
@@ -70,12 +75,17 @@ final class TransactionStarts implements TransactionSynchronization {
 		return first;
 	}
 
+	/** Returns a future that completes once the starts no longer take any heap here. */
+	CompletableFuture<?> released() {
+		return this.released;
+	}
+
 	void add(List<String> starts, Consumer<CompletableFuture<?>> committed) {
 		List<String> texts = (this.evicting != null)
 				? starts.stream().map((start) -> this.outbox.cluster().hold(start, this.hold)).toList() : starts;
 		WorkTables tables = this.outbox.tables();
 		List<String> keys = (tables != null) ? tables.addStarts(texts) : List.of();
-		this.batches.add(new Batch(texts, keys, committed, new CompletableFuture<>()));
+		this.batches.add(new Batch(new ArrayList<>(texts), keys, committed, new CompletableFuture<>()));
 		if (!keys.isEmpty()) {
 			return;
 		}
@@ -153,6 +163,7 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
 	public void afterCompletion(int status) {
 		// A start in another callback after the commit was too late for its row.
 		if (status == STATUS_COMMITTED && !this.ended.isDone()) {
@@ -161,6 +172,7 @@ final class TransactionStarts implements TransactionSynchronization {
 			beginWait();
 		}
 		end();
+		this.passed.thenRun(() -> this.released.complete(true));
 		this.awaited.join();
 		for (Batch batch : with(Committed.ELSEWHERE, Committed.SOMEWHERE)) {
 			if (batch.key() != null && batch.passed().getNow(false)) {
@@ -232,6 +244,7 @@ final class TransactionStarts implements TransactionSynchronization {
 		for (Batch batch : some) {
 			CompletableFuture<?>[] own = new CompletableFuture<?>[batch.texts().size()];
 			Arrays.setAll(own, (next) -> answers.next());
+			batch.texts().clear();
 			CompletableFuture.allOf(own).whenComplete((done, failure) -> {
 				then.accept(batch, failure);
 				batch.passed().complete(failure == null);
@@ -240,9 +253,9 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	private void beginWait() {
-		this.awaited = CompletableFuture
-			.allOf(this.batches.stream().map(Batch::passed).toArray(CompletableFuture<?>[]::new))
-			.completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		this.passed = CompletableFuture
+			.allOf(this.batches.stream().map(Batch::passed).toArray(CompletableFuture<?>[]::new));
+		this.awaited = this.passed.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/** What the transactions of an application share. Without JDBC, it has no tables. */
@@ -253,6 +266,7 @@ final class TransactionStarts implements TransactionSynchronization {
 	/**
 	 * Starts that were added together, so that a transaction commits all or none of them.
 	 *
+	 * @param texts emptied when they are handed over, so that each can leave the heap
 	 * @param keys those of their rows, if they have any
 	 * @param passed whether nothing is left to pass on, once that was tried
 	 */

@@ -7,6 +7,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -77,8 +79,6 @@ final class WorkTables {
 
 	private final JdbcTemplate jdbc;
 
-	private final JdbcTemplate pages;
-
 	private final TransactionTemplate joining;
 
 	private final String cluster;
@@ -112,8 +112,6 @@ final class WorkTables {
 	private WorkTables(GuardedTransactions transactions, String cluster, boolean local) {
 		this.transactions = transactions;
 		this.jdbc = transactions.jdbc();
-		this.pages = transactions.jdbc(GuardedTransactions.STATEMENT_LIMIT);
-		this.pages.setMaxRows(PAGE);
 		this.joining = new TransactionTemplate(transactions.manager());
 		this.joining.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
 		this.cluster = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
@@ -191,17 +189,32 @@ final class WorkTables {
 			rows.add(new Object[] { key.text(), this.cluster, this.process, key.millis(), ascii(start) });
 		}
 		try {
-			this.joining.executeWithoutResult((status) -> this.transactions
-				.inTransactionOfApplication((connection) -> this.jdbc.batchUpdate(
-						"INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
-								+ " VALUES (?, ?, ?, ?, ?)",
-						rows)));
+			this.joining.executeWithoutResult(
+					(status) -> this.transactions.inTransactionOfApplication((connection) -> insertStarts(rows)));
 			return keys;
 		}
 		catch (IllegalTransactionStateException ex) {
 			// The transaction belongs to another manager.
 			return List.of();
 		}
+	}
+
+	/**
+	 * PostgreSQL's driver quotes the values of a batch that fails, and a pool logs that.
+	 * MySQL's sends a batch row by row. Other servers may not take so many rows at once.
+	 */
+	private int insertStarts(List<Object[]> rows) {
+		String insert = "INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content) VALUES ";
+		String row = "(?, ?, ?, ?, ?)";
+		return switch (this.transactions.server()) {
+			case POSTGRESQL, MYSQL ->
+				this.jdbc.update(insert + listOf(row, rows.size()), rows.stream().flatMap(Arrays::stream).toArray());
+			default -> this.jdbc.batchUpdate(insert + row, rows).length;
+		};
+	}
+
+	private static String listOf(String placeholder, int count) {
+		return String.join(", ", Collections.nCopies(count, placeholder));
 	}
 
 	/**
@@ -276,28 +289,42 @@ final class WorkTables {
 
 	/**
 	 * Returns the oldest starts, first those of this process: others may stay in the
-	 * table.
+	 * table. This scans the whole table, however few are wanted.
 	 * @param after those of other processes are included if they follow this one
 	 * @param before and if they are older than this
 	 * @param allOwn whether to include the younger ones of this process, which their
 	 * transactions usually pass on
 	 */
-	List<StartRow> starts(StartRow after, long before, boolean allOwn) {
+	List<StartRow> starts(StartRow after, long before, boolean allOwn, int most) {
+		JdbcTemplate scan = this.transactions.jdbc(GuardedTransactions.STATEMENT_LIMIT);
+		scan.setMaxRows(most);
 		long ownBefore = (allOwn || this.startKeys.areAhead(System.currentTimeMillis())) ? Long.MAX_VALUE : before;
 		return this.transactions.run((status) -> {
 			if (this.relayPlace == null) {
 				this.relayPlace = this.jdbc
 					.execute((Connection connection) -> placeOf(connection, connection.getSchema()));
 			}
-			return this.pages.query(
-					"SELECT start_key, created_at, process_key, content FROM omnipaxos_work_start WHERE " + ofCluster()
+			return scan.query(
+					"SELECT start_key, created_at, process_key FROM omnipaxos_work_start WHERE " + ofCluster()
 							+ " AND ((process_key = ? AND created_at < ?) OR (process_key LIKE ? AND created_at < ?"
 							+ " AND (created_at > ? OR (created_at = ? AND start_key > ?))))"
 							+ " ORDER BY CASE WHEN process_key = ? THEN 0 ELSE 1 END, created_at, start_key",
 					(row, number) -> new StartRow(row.getString(1), row.getLong(2),
-							this.process.equals(row.getString(3)), row.getString(4)),
+							this.process.equals(row.getString(3))),
 					this.cluster, this.process, ownBefore, this.relayed, before, after.createdAt(), after.createdAt(),
 					after.key(), this.process);
+		});
+	}
+
+	/** Returns the contents of those starts that still exist, by their keys. */
+	Map<String, String> contentsOf(List<String> keys) {
+		String select = "SELECT start_key, content FROM omnipaxos_work_start WHERE start_key IN (%s)"
+			.formatted(listOf("?", keys.size()));
+		Map<String, String> found = new HashMap<>();
+		return this.transactions.run((status) -> {
+			this.jdbc.query(select, (RowCallbackHandler) (row) -> found.put(row.getString(1), row.getString(2)),
+					keys.toArray());
+			return found;
 		});
 	}
 
@@ -481,9 +508,9 @@ final class WorkTables {
 	 *
 	 * @param own whether this process has written it
 	 */
-	record StartRow(String key, long createdAt, boolean own, String content) {
+	record StartRow(String key, long createdAt, boolean own) {
 
-		static final StartRow BEFORE_ALL = new StartRow("0", -1, false, "");
+		static final StartRow BEFORE_ALL = new StartRow("0", -1, false);
 
 	}
 

@@ -48,10 +48,20 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 	}
 
 	@Test
+	void theErrorOfAStartQuotesNoArgument() {
+		WorkTables.of(this.manager, "default", false).require();
+
+		assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> this.transactions.execute((status) -> {
+			this.jdbc.execute("SET TRANSACTION READ ONLY");
+			return this.work.enqueueAll("orders.fulfil", List.of("token-4711", "token-4712"));
+		})).havingCause().withMessageContaining("read-only").withMessageNotContaining("token");
+	}
+
+	@Test
 	void aStartIsLeftToTheRelayUnlessItIsInTheSchemaOfATenant() {
 		WorkTables tables = WorkTables.of(this.manager, "other", false);
 		tables.require();
-		tables.starts(StartRow.BEFORE_ALL, 0, true);
+		tables.starts(StartRow.BEFORE_ALL, 0, true, 1);
 		String usual = this.jdbc.queryForObject("SELECT current_schema()", String.class);
 		String tenant = usual + "_acme";
 		this.jdbc.execute("CREATE SCHEMA " + tenant);

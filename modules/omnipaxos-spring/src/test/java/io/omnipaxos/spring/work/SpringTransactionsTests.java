@@ -3,7 +3,10 @@ package io.omnipaxos.spring.work;
 import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +28,12 @@ import io.omnipaxos.spring.work.WorkTables.StartRow;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.DurableWork;
+import io.omnipaxos.work.StepTracing;
 import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkRunner;
 import io.omnipaxos.work.WorkStatus;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +60,13 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.atMost;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verify;
 
 /** Starts and steps in the transactions of an application, whose database is H2. */
 class SpringTransactionsTests {
@@ -265,6 +277,56 @@ class SpringTransactionsTests {
 	}
 
 	@Test
+	void theMdcCountsForTheSizeOfAStart() {
+		traceWith(2 << 20);
+
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> this.transactions.execute((status) -> this.work.start("large", Orders::fulfil, "book")))
+			.withMessageContaining("MDC");
+	}
+
+	@Test
+	void aBulkThatExceedsTheHeapIsRefusedBeforeItsFirstRow() {
+		traceWith(100_000);
+
+		this.transactions.executeWithoutResult((status) -> {
+			assertThatThrownBy(
+					() -> get(this.work.enqueueAll("orders.fulfil", Collections.nCopies(10_000_000, "book"))))
+				.isInstanceOf(WorkRefusedException.class)
+				.hasMessageContaining("several transactions");
+			get(this.work.start("small", Orders::fulfil, "book"));
+		});
+
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 9))).extracting(WorkStatus::id).containsExactly("small");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aTransactionReleasesTheHeapOfItsStarts(boolean commits) {
+		this.transactions.executeWithoutResult((status) -> {
+			get(this.work.start("one", Orders::fulfil, "book"));
+			assertThat(this.work).extracting("budget.total").isNotEqualTo(0L);
+			if (!commits) {
+				status.setRollbackOnly();
+			}
+		});
+
+		Awaitility.await().untilAsserted(() -> assertThat(this.work).extracting("budget.total").isEqualTo(0L));
+	}
+
+	private void traceWith(int characters) {
+		Map<String, String> trace = Map.of("request", "x".repeat(characters));
+		this.runner.trace(new StepTracing() {
+
+			@Override
+			public Map<String, String> start(String id, String method) {
+				return trace;
+			}
+
+		});
+	}
+
+	@Test
 	void theOldRowsOfAWorkflowThatRestartsAreRemoved() {
 		get(this.work.start("endless", Orders::renew, 1));
 		Awaitility.await()
@@ -398,12 +460,35 @@ class SpringTransactionsTests {
 			local.addStarts(List.of("local"));
 		});
 
-		assertThat(WorkTables.of(this.manager, "shop", true).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE, true))
-			.extracting(StartRow::content)
-			.containsExactly("local");
-		assertThat(WorkTables.of(this.manager, "shop", false).starts(StartRow.BEFORE_ALL, Long.MAX_VALUE, true))
-			.extracting(StartRow::content)
-			.containsExactlyInAnyOrder("deployed", "local");
+		assertThat(startsFor(WorkTables.of(this.manager, "shop", true))).containsExactly("local");
+		assertThat(startsFor(WorkTables.of(this.manager, "shop", false))).containsExactlyInAnyOrder("deployed",
+				"local");
+	}
+
+	private static Collection<String> startsFor(WorkTables tables) {
+		List<StartRow> rows = tables.starts(StartRow.BEFORE_ALL, Long.MAX_VALUE, true, WorkTables.PAGE);
+		return tables.contentsOf(rows.stream().map(StartRow::key).toList()).values();
+	}
+
+	@Test
+	void theRelayScansTheTableNeitherForEachPageNorWhileTheHeapIsFull() {
+		WorkTables tables = spy(WorkTables.of(this.manager, "shop", false));
+		tables.require();
+		get(this.work.pause("orders.fulfil"));
+		this.transactions.executeWithoutResult((status) -> tables.addStarts(IntStream.range(0, 5 * WorkTables.PAGE)
+			.mapToObj((number) -> new Start("order-" + number, "orders.fulfil", "\"book\"", null).text())
+			.toList()));
+		StartRelay relay = new StartRelay(tables, this.runner);
+		Room room = Room.of(this.node.log(WorkRunner.log()));
+
+		room.measured("other", 2 * room.limit());
+		IntStream.range(0, 3).forEach((pass) -> get(relay.request()));
+		verify(tables).starts(any(), anyLong(), anyBoolean(), anyInt());
+
+		room.measured("other", 0);
+		get(relay.request());
+		verify(tables, atMost(4)).starts(any(), anyLong(), anyBoolean(), anyInt());
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 1000))).hasSize(5 * WorkTables.PAGE);
 	}
 
 	@Test

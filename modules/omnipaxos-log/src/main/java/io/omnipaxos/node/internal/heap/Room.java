@@ -86,7 +86,12 @@ public final class Room {
 
 	/** Returns the default limit for a heap, in bytes. */
 	public static long limitIn(long heap) {
-		return (long) (SHARE * Math.max(heap - EMPTY_APPLICATION, heap / 2));
+		return (long) (SHARE * usableIn(heap));
+	}
+
+	/** Returns the bytes that an application without any data leaves of a heap. */
+	public static long usableIn(long heap) {
+		return Math.max(heap - EMPTY_APPLICATION, heap / 2);
 	}
 
 	/** Returns the heap whose default limit is so many bytes. */

@@ -1,6 +1,5 @@
 package io.omnipaxos.work.internal.client;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -38,11 +37,11 @@ final class BulkStart {
 
 	private final CompletableFuture<List<String>> result = new CompletableFuture<>();
 
-	BulkStart(Starts starts, Setup setup, Admission admission, List<List<Start>> portions) {
+	BulkStart(Starts starts, Setup setup, Admission admission, Queue<List<Start>> portions) {
 		this.admission = admission;
 		this.starts = starts;
 		this.setup = setup;
-		this.portions = new ArrayDeque<>(portions);
+		this.portions = portions;
 	}
 
 	/** Returns a future of the ids. Call it once. */
@@ -76,7 +75,7 @@ final class BulkStart {
 		List<CompletableFuture<Boolean>> answers = this.starts
 			.together(() -> portion.stream().map((start) -> this.starts.submitUnused(start, this.order)).toList());
 		CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
-		return this.admission.count(portion.stream().mapToLong((start) -> Footprint.ofNew(start.argument())).sum(), all)
+		return this.admission.count(portion.stream().mapToLong(Footprint::ofNew).sum(), all)
 			.whenComplete((nothing, failure) -> {
 				for (int i = 0; i < portion.size() && !answers.get(i).isCompletedExceptionally(); i++) {
 					this.started.add(portion.get(i).id());

@@ -53,6 +53,17 @@ public final class Calls {
 		all.whenComplete((result, failure) -> this.last.remove(id, all));
 	}
 
+	/** The same for many works, which share one callback to save heap. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void addAll(List<String> ids, CompletableFuture<?> change) {
+		for (String id : ids) {
+			if (this.last.putIfAbsent(id, change) != null) {
+				add(id, change);
+			}
+		}
+		change.whenComplete((result, failure) -> ids.forEach((id) -> this.last.remove(id, change)));
+	}
+
 	boolean isChanging(String id) {
 		return this.last.containsKey(id);
 	}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.node.wire.ForeignText;
@@ -50,7 +51,10 @@ final class CommittedStarts {
 
 	private final StartOrder order = new StartOrder();
 
-	private final Queue<Pending> rest = new ArrayDeque<>();
+	/** Parsing all of them at once would double the heap that they take. */
+	private final Queue<Unparsed> unparsed = new ArrayDeque<>();
+
+	private final Queue<Pending> portion = new ArrayDeque<>();
 
 	private int withKeys;
 
@@ -66,14 +70,28 @@ final class CommittedStarts {
 
 	/** Returns a future for each start, whose callbacks must not wait. Call it once. */
 	List<CompletableFuture<Void>> submit(List<String> texts) {
-		List<CompletableFuture<Void>> passed = texts.stream()
-			.map((text) -> CompletableFuture.completedFuture(text).thenApply(Start::parse).thenCompose(this::add))
-			.toList();
+		texts.forEach((text) -> this.unparsed.add(new Unparsed(text, new CompletableFuture<>())));
+		List<CompletableFuture<Void>> passed = this.unparsed.stream().map(Unparsed::passed).toList();
 		next();
 		return passed;
 	}
 
-	private CompletableFuture<Void> add(Start start) {
+	private void parsePortion() {
+		long characters = 0;
+		while (!this.unparsed.isEmpty() && this.portion.size() < WorkflowTable.IDS_AT_ONCE
+				&& characters < Portions.BYTES) {
+			Unparsed next = this.unparsed.remove();
+			try {
+				add(Start.parse(next.text()), next.passed());
+				characters += next.text().length();
+			}
+			catch (RuntimeException ex) {
+				next.passed().completeExceptionally(new CompletionException(ex));
+			}
+		}
+	}
+
+	private void add(Start start, CompletableFuture<Void> passed) {
 		BeanMethod method = this.setup.methods.get(start.method());
 		if (method == null) {
 			throw new WorkRefusedException(
@@ -82,13 +100,14 @@ final class CommittedStarts {
 						.formatted(ForeignText.of(start.id()), start.method()));
 		}
 		this.withKeys += Integer.signum(method.keyLimit().most());
-		Pending pending = new Pending(start, new CompletableFuture<>());
-		this.rest.add(pending);
-		return pending.passed();
+		this.portion.add(new Pending(start, passed));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void next() {
+		if (this.portion.isEmpty()) {
+			parsePortion();
+		}
 		if (this.withKeys < 2) {
 			sendPortion(WorkflowTable.IDS_AT_ONCE);
 			return;
@@ -101,7 +120,7 @@ final class CommittedStarts {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void sendPortion(int most) {
 		List<CompletableFuture<?>> sent = this.starts.together(() -> sendFirst(most));
-		if (!this.rest.isEmpty()) {
+		if (!this.portion.isEmpty() || !this.unparsed.isEmpty()) {
 			this.calls.forCaller(CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new)))
 				.thenRun(this::next);
 		}
@@ -109,11 +128,9 @@ final class CommittedStarts {
 
 	private List<CompletableFuture<?>> sendFirst(int most) {
 		List<CompletableFuture<?>> sent = new ArrayList<>();
-		long characters = 0;
 		boolean hasRoom = true;
-		while (!this.rest.isEmpty() && hasRoom && sent.size() < most && characters < Portions.BYTES) {
-			Pending pending = this.rest.remove();
-			characters += pending.start().argument().length();
+		while (!this.portion.isEmpty() && hasRoom && sent.size() < most) {
+			Pending pending = this.portion.remove();
 			hasRoom = !this.stored || this.admission.isBelow(this.level);
 			sent.add(send(pending.start(), hasRoom).handle((isNew, failure) -> (failure == null)
 					? pending.passed().complete(null) : pending.passed().completeExceptionally(failure)));
@@ -146,6 +163,9 @@ final class CommittedStarts {
 						+ " another method has. It is not started", start.method(), ForeignText.of(start.id()));
 				return false;
 			});
+	}
+
+	private record Unparsed(String text, CompletableFuture<Void> passed) {
 	}
 
 	private record Pending(Start start, CompletableFuture<Void> passed) {

@@ -1,18 +1,21 @@
 package io.omnipaxos.work.internal.client;
 
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.work.DurableJob;
@@ -26,6 +29,7 @@ import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.WorkTransactions;
 import io.omnipaxos.work.internal.DeferredStarts;
 import io.omnipaxos.work.internal.Inspection;
+import io.omnipaxos.work.internal.KeepsStarts;
 import io.omnipaxos.work.internal.archive.Lookups;
 import io.omnipaxos.work.internal.base.JobIds;
 import io.omnipaxos.work.internal.base.Names;
@@ -33,10 +37,12 @@ import io.omnipaxos.work.internal.base.Pauses;
 import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.base.Values;
 import io.omnipaxos.work.internal.heap.Admission;
+import io.omnipaxos.work.internal.heap.StartBudget;
 import io.omnipaxos.work.internal.method.BeanMethod;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.run.Journal;
 import io.omnipaxos.work.internal.run.Runs;
+import io.omnipaxos.work.internal.state.Footprint;
 import io.omnipaxos.work.internal.state.Holds;
 import io.omnipaxos.work.internal.state.Levels;
 import io.omnipaxos.work.internal.state.UserCommand.Cancel;
@@ -73,12 +79,15 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 
 	private final Admission admission;
 
+	private final StartBudget budget;
+
 	private final Lookups lookups;
 
 	public DefaultDurableWork(Replicated<WorkTable> table, Setup setup, Lookups lookups, Admission admission, Runs runs,
 			Map<String, Timetable> timetables) {
 		this.lookups = lookups;
 		this.admission = admission;
+		this.budget = new StartBudget(Room.of(table.log()), Runtime.getRuntime().maxMemory());
 		this.runs = runs;
 		this.timetables = timetables;
 		this.table = table;
@@ -154,7 +163,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 
 	private CompletableFuture<Boolean> start(String id, boolean unused, BeanMethod method, Object argument) {
 		Names.checkId(id);
-		Start start = startOf(id, method, argument);
+		Start start = this.setup.startOf(id, method, argument);
 		WorkTransactions transactions = this.setup.transactions;
 		if (transactions != null && transactions.isActive()) {
 			return defer(transactions, start, unused);
@@ -164,12 +173,6 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 		return this.calls.forCaller(started);
 	}
 
-	private Start startOf(String id, BeanMethod method, Object argument) {
-		String json = method.argument(this.setup.values, argument);
-		Map<String, String> trace = this.setup.tracing.start(id, method.name());
-		return new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
-	}
-
 	@Override
 	public <B, A> CompletableFuture<List<String>> enqueueAll(DurableJob<B, A> job, Collection<? extends A> arguments) {
 		return enqueueAll(this.setup.referredTo(job).name(), arguments);
@@ -177,45 +180,55 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 
 	@Override
 	public CompletableFuture<List<String>> enqueueAll(String method, Collection<?> arguments) {
-		List<Start> all = startsOf(this.setup.method(method), arguments);
-		List<List<Start>> portions = Portions.of(all, (start) -> start.argument().length(), Portions.BYTES);
+		BulkArguments bulk = new BulkArguments(this.setup, this.setup.method(method), arguments);
 		WorkTransactions transactions = this.setup.transactions;
 		if (transactions != null && transactions.isActive()) {
-			portions.forEach((portion) -> deferAll(transactions, portion));
-			return CompletableFuture.completedFuture(all.stream().map(Start::id).toList());
+			return CompletableFuture
+				.completedFuture(deferAll(transactions, portionsOf(bulk, transactions instanceof KeepsStarts)));
 		}
-		CompletableFuture<List<String>> ids = new BulkStart(this.starts, this.setup, this.admission, portions).submit();
-		this.starts.flushIfInStep();
+		try {
+			return new BulkStart(this.starts, this.setup, this.admission, portionsOf(bulk, false)).submit();
+		}
+		catch (WorkRefusedException ex) {
+			logger.warn("Jobs of {} are refused. {}", method, ex.getMessage());
+			return CompletableFuture.failedFuture(ex);
+		}
+		finally {
+			this.starts.flushIfInStep();
+		}
+	}
+
+	/** A portion that is taken from the queue can leave the heap. */
+	private Queue<List<Start>> portionsOf(BulkArguments bulk, boolean inTransaction) {
+		return new ArrayDeque<>(Portions.of(bulk.toStarts(this.budget, inTransaction), Start::size, Portions.BYTES));
+	}
+
+	private List<String> deferAll(WorkTransactions transactions, Queue<List<Start>> portions) {
+		reserveIn(transactions, portions.stream().flatMap(List::stream));
+		List<String> ids = portions.stream().flatMap(List::stream).map(Start::id).toList();
+		while (!portions.isEmpty()) {
+			deferPortion(transactions, portions.remove());
+		}
 		return ids;
 	}
 
-	/** Checks all arguments before any job is stored. */
-	private List<Start> startsOf(BeanMethod method, Collection<?> arguments) {
-		List<Start> all = new ArrayList<>(arguments.size());
-		for (Object argument : arguments) {
-			try {
-				Start start = startOf(JobIds.next(), method, argument);
-				this.setup.checkSize(start);
-				all.add(start);
-			}
-			catch (IllegalArgumentException | NullPointerException ex) {
-				throw new IllegalArgumentException("No job is started, because of the argument at the index %s. %s"
-					.formatted(all.size(), ex.getMessage()), ex);
-			}
+	private void reserveIn(WorkTransactions transactions, Stream<Start> added) {
+		long bytes = added.mapToLong((start) -> StartBudget.bytesOf(start, true)).sum();
+		if (bytes > 0 && transactions instanceof KeepsStarts keeping) {
+			this.budget.reserve(bytes, keeping.startsReleased());
 		}
-		return all;
 	}
 
-	private void deferAll(WorkTransactions transactions, List<Start> portion) {
+	private void deferPortion(WorkTransactions transactions, List<Start> portion) {
 		if (!this.admission.isBelow(Levels.ofCaller(Levels.START))) {
 			throw this.admission.refusalOfStart(portion.get(0).id());
 		}
 		long seen = this.starts.evictions();
 		List<String> ids = portion.stream().map(Start::id).toList();
-		transactions.deferAll(portion.stream().map(Start::text).toList(), (passed) -> ids.forEach((id) -> {
-			this.calls.add(id, passed);
-			this.starts.noteUnused(id, seen, passed);
-		}));
+		transactions.deferAll(portion.stream().map(Start::text).toList(), (passed) -> {
+			this.calls.addAll(ids, passed);
+			this.starts.noteUnused(ids, seen, passed);
+		});
 	}
 
 	/** The result does not wait for the commit, because the caller may wait for it. */
@@ -225,11 +238,12 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 			// A failed future would let the transaction commit without its workflow.
 			throw this.admission.refusalOfStart(start.id());
 		}
+		reserveIn(transactions, Stream.of(start));
 		long seen = this.starts.evictions();
 		transactions.defer(start.text(), (passed) -> {
 			this.calls.add(start.id(), passed);
 			if (unused) {
-				this.starts.noteUnused(start.id(), seen, passed);
+				this.starts.noteUnused(List.of(start.id()), seen, passed);
 			}
 		});
 		if (unused) {
@@ -302,7 +316,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 			this.setup.checkSize(start);
 			return this.calls.change(start.id(), () -> submit(start, new StartOrder()));
 		}
-		return unused ? this.admission.count(start.argument(), this.starts.submitUnused(start, new StartOrder()))
+		return unused ? this.admission.count(Footprint.ofNew(start), this.starts.submitUnused(start, new StartOrder()))
 				: submit(start, new StartOrder());
 	}
 
@@ -328,7 +342,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 							? this.table.submit(new Expire(id)).thenCompose((gone) -> this.starts.submit(start, order))
 							: first));
 		this.calls.add(id, started);
-		return this.admission.count(start.argument(), started);
+		return this.admission.count(Footprint.ofNew(start), started);
 	}
 
 	/** If that can't be read, the caller gets the result of its command. */

@@ -26,9 +26,6 @@ import static io.omnipaxos.node.internal.release.Release.V0_0_8;
  */
 final class StartBatches {
 
-	/** An item takes less than this besides its texts. */
-	private static final int ITEM_OVERHEAD = 100;
-
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
@@ -54,7 +51,7 @@ final class StartBatches {
 			return order.send(() -> this.table.submit(alone));
 		}
 		Enqueue item = (alone instanceof Enqueue enqueue) ? enqueue : Enqueue.of((Start) alone);
-		long size = bytesOf(item.start());
+		long size = item.start().size();
 		long limit = Math.min(Portions.BYTES, this.setup.roomOfEntry());
 		// Without a leader, the log may refuse this start, and keep earlier ones.
 		if (size > limit / 2 || this.table.log().status().leader() == null) {
@@ -64,17 +61,6 @@ final class StartBatches {
 		Pending pending = new Pending(alone, item, order, new CompletableFuture<>());
 		add(pending, size, limit);
 		return pending.isNew();
-	}
-
-	private static long bytesOf(Start start) {
-		long bytes = ITEM_OVERHEAD + Portions.bytesOf(start.id()) + Portions.bytesOf(start.method())
-				+ Portions.bytesOf(start.argument());
-		return (start.trace() == null) ? bytes
-				: bytes + start.trace()
-					.entrySet()
-					.stream()
-					.mapToLong((field) -> Portions.bytesOf(field.getKey() + field.getValue()))
-					.sum();
 	}
 
 	private synchronized void add(Pending pending, long size, long limit) {

@@ -79,11 +79,11 @@ public final class Starts {
 		return (known != null) ? known.evictions() : 0;
 	}
 
-	/** Notes that an id had no work at a count of evictions, until a future completes. */
+	/** Notes that ids had no work at a count of evictions, until a future completes. */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	void noteUnused(String id, long seen, CompletableFuture<?> until) {
-		this.unused.put(id, seen);
-		until.whenComplete((result, failure) -> this.unused.remove(id));
+	void noteUnused(List<String> ids, long seen, CompletableFuture<?> until) {
+		ids.forEach((id) -> this.unused.put(id, seen));
+		until.whenComplete((result, failure) -> ids.forEach(this.unused::remove));
 	}
 
 	/** Returns a future of whether the work is new. */
@@ -142,7 +142,7 @@ public final class Starts {
 
 	/** A start that just fits into an entry has no room for a command around it. */
 	private boolean isShort(Start start) {
-		return Portions.bytesOf(start.argument()) < this.setup.roomOfEntry() / 2;
+		return start.size() < this.setup.roomOfEntry() / 2;
 	}
 
 	private BeanMethod methodOf(Start start) {
@@ -182,12 +182,12 @@ public final class Starts {
 	private synchronized List<Pending> take() {
 		List<Pending> batch = new ArrayList<>();
 		long ids = 0;
-		long arguments = 0;
+		long bytes = 0;
 		while (!this.waiting.isEmpty() && batch.size() < WorkflowTable.IDS_AT_ONCE && ids < this.setup.roomOfEntry() / 2
-				&& arguments < 4 * Portions.BYTES) {
+				&& bytes < 4 * Portions.BYTES) {
 			Pending pending = this.waiting.remove();
 			ids += Portions.bytesOf(pending.start().id());
-			arguments += pending.start().argument().length();
+			bytes += pending.start().size();
 			batch.add(pending);
 		}
 		this.busy = !batch.isEmpty();

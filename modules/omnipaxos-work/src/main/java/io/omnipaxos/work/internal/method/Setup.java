@@ -16,7 +16,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.work.DurableMethod;
 import io.omnipaxos.work.StepTracing;
 import io.omnipaxos.work.WorkTransactions;
-import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.base.Threads;
 import io.omnipaxos.work.internal.base.Values;
 import io.omnipaxos.work.internal.data.Limits;
@@ -80,15 +79,21 @@ public final class Setup {
 		return (long) this.maxEntryBytes - ENTRY_OVERHEAD;
 	}
 
+	/** Returns a start with the trace of this thread. */
+	public Start startOf(String id, BeanMethod method, Object argument) {
+		String json = method.argument(this.values, argument);
+		Map<String, String> trace = this.tracing.start(id, method.name());
+		return new Start(id, method.name(), json, trace.isEmpty() ? null : trace);
+	}
+
 	/** Throws now if a start would be refused as too large when it is submitted. */
 	public void checkSize(Start start) {
-		if (Portions.bytesOf(start.argument()) > roomOfEntry() / 2
-				|| start.argument().length() > Limits.DEFAULT.length()) {
+		if (start.size() > roomOfEntry() / 2 || start.argument().length() > Limits.DEFAULT.length()) {
 			int bytes = start.text().getBytes(StandardCharsets.UTF_8).length;
 			if (bytes > roomOfEntry() || start.argument().length() > Limits.DEFAULT.length()) {
-				throw new IllegalArgumentException(("The argument takes %s bytes, which is too many for a workflow."
+				throw new IllegalArgumentException(("The argument%s takes %s bytes, which is too many for a workflow."
 						+ " Store it elsewhere, and pass its name")
-					.formatted(bytes + ENTRY_OVERHEAD));
+					.formatted((start.trace() != null) ? ", with its trace and MDC," : "", bytes + ENTRY_OVERHEAD));
 			}
 		}
 	}

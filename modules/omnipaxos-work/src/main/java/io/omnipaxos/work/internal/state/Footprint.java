@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 import io.omnipaxos.work.internal.data.Retention;
+import io.omnipaxos.work.internal.state.UserCommand.Start;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,10 @@ public final class Footprint {
 
 	private static final int MESSAGE_KEY = 90;
 
+	/** A usual trace, with its texts. */
 	private static final int TRACE = 300;
+
+	private static final int TRACE_FIELD = 120;
 
 	/** The links between a child and its parent. */
 	private static final int FAMILY = 400;
@@ -78,7 +82,7 @@ public final class Footprint {
 		update(work);
 	}
 
-	/** Follows a change of a work, in a time that does not depend on its size. */
+	/** Follows a change of a work, in a time that does not depend on its steps. */
 	void update(Work work) {
 		if (this.counting) {
 			remove(work);
@@ -102,8 +106,30 @@ public final class Footprint {
 
 	private static int partsOf(Work work) {
 		return OPEN + STEP * work.steps.size() + MESSAGE * sizeOf(work.inbox)
-				+ MESSAGE_KEY * (sizeOf(work.messageKeys) + sizeOf(work.earlierMessageKeys))
-				+ ((work.trace != null) ? TRACE : 0) + ((work.limitKey != null) ? KEY : 0);
+				+ MESSAGE_KEY * (sizeOf(work.messageKeys) + sizeOf(work.earlierMessageKeys)) + ofTrace(work.trace)
+				+ ((work.limitKey != null) ? KEY : 0);
+	}
+
+	/** A finished work has no trace, so no command depends on this. */
+	public static int ofTrace(@Nullable Map<String, String> trace) {
+		return (trace != null) ? Math.max(TRACE, TRACE_FIELD * trace.size() + ofTexts(trace)) : 0;
+	}
+
+	private static int ofTexts(Map<String, String> trace) {
+		int bytes = 0;
+		for (Map.Entry<String, String> field : trace.entrySet()) {
+			bytes += ofText(field.getKey()) + ofText(field.getValue());
+		}
+		return bytes;
+	}
+
+	/** Returns the bytes of the characters in the argument and the trace of a start. */
+	public static long ofTexts(Start start) {
+		return (long) ofText(start.argument()) + ((start.trace() != null) ? ofTexts(start.trace()) : 0);
+	}
+
+	public static int ofText(@Nullable String text) {
+		return (text != null) ? (isWide(text) ? 2 : 1) * text.length() : 0;
 	}
 
 	private static int sizeOf(@Nullable Collection<?> parts) {
@@ -115,9 +141,14 @@ public final class Footprint {
 		return (work.wide ? 2L : 1L) * work.length + partsOf(work);
 	}
 
-	/** Returns about what a start with an argument adds, or a message with a value. */
+	/** Returns about what a start adds. */
+	public static long ofNew(Start start) {
+		return ofNew(start.argument()) + ofTrace(start.trace());
+	}
+
+	/** Returns about what a message with a value adds, or a start with that text. */
 	public static long ofNew(String json) {
-		return OPEN + (isWide(json) ? 2L : 1L) * json.length();
+		return OPEN + (long) ofText(json);
 	}
 
 	/** One character beyond Latin-1 makes the JVM use two bytes for each of a text. */

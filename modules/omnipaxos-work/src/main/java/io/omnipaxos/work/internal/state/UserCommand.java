@@ -12,6 +12,7 @@ import io.omnipaxos.work.NotLoadedException;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.base.Names;
+import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.base.Values;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.data.Step.Kind;
@@ -26,6 +27,9 @@ public sealed interface UserCommand<R extends @Nullable Object> extends WorkComm
 	@JsonTypeName("WorkCommand$Start")
 	record Start(String id, String method, String argument,
 			@Nullable Map<String, String> trace) implements UserCommand<Boolean> {
+
+		/** It takes less than this in a command, besides its texts. */
+		private static final int OVERHEAD = 100;
 
 		@Override
 		public Boolean applyTo(WorkTable table, Applied at) {
@@ -55,6 +59,19 @@ public sealed interface UserCommand<R extends @Nullable Object> extends WorkComm
 
 		public String text() {
 			return Objects.requireNonNull(Values.DEFAULT.write(Start.class, this));
+		}
+
+		/**
+		 * Returns the most bytes that it takes in a command, with all that it carries.
+		 */
+		public long size() {
+			long bytes = OVERHEAD + Portions.bytesOf(this.id) + Portions.bytesOf(this.method)
+					+ Portions.bytesOf(this.argument);
+			return (this.trace == null) ? bytes
+					: bytes + this.trace.entrySet()
+						.stream()
+						.mapToLong((field) -> Portions.bytesOf(field.getKey() + field.getValue()))
+						.sum();
 		}
 
 		public void checkMethod(String known) {

@@ -12,7 +12,8 @@ import io.omnipaxos.work.internal.state.Work;
 public record Ticket(String id, long turn, String method, long since, int bytes) {
 
 	static Ticket of(String id, Work work) {
-		return new Ticket(id, work.turn, work.method, work.since, Footprint.OPEN + work.argument.length());
+		return new Ticket(id, work.turn, work.method, work.since,
+				Footprint.OPEN + work.argument.length() + Footprint.ofTrace(work.trace));
 	}
 
 }
