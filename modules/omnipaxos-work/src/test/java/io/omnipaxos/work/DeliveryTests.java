@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
+import io.omnipaxos.node.state.RequestIdReusedException;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.base.Values;
@@ -147,6 +148,31 @@ class DeliveryTests {
 	}
 
 	@Test
+	void aValueThatWasStoredWithoutItsFinalFieldsCanBeRepeated() {
+		DurableWork work = cluster.work(0);
+		answer(work.start("final", Desk::decide, "x"));
+		var table = cluster.state(0, WorkTable.TYPE);
+		var target = new Deliveries.Target("final", answer(table.read((works) -> works.work("final").key)), "", true,
+				null);
+		String json = "{\"cents\":350,\"type\":\"paid\"}";
+		String key = target.requestId("message", "deposit", "m1");
+		answer(table.submit(key, new UserCommand.Send("final", "deposit", json, key)));
+		answer(table.submit(target.requestId("answer", "rest", json), new UserCommand.Answer("final", "rest", json)));
+		answer(work.answer("final", "size", Size.LARGE));
+		cluster.await("final", State.DONE);
+
+		Paid paid = new Paid();
+		assertThat(answer(work.send("final", "deposit", paid, "m1"))).isTrue();
+		assertThat(answer(work.answer("final", "rest", paid))).isTrue();
+
+		paid.cents++;
+		assertThat(answer(work.answer("final", "rest", paid))).isFalse();
+		assertThat(work.send("final", "deposit", paid, "m1")).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withCauseInstanceOf(RequestIdReusedException.class);
+	}
+
+	@Test
 	void anEarlyAnswerWhoseTypeIsNotKnownDoesNotStopTheTime() {
 		answer(cluster.work(0).start("early", Desk::decideLater, "format"));
 		cluster.await("early", "go");
@@ -256,6 +282,18 @@ class DeliveryTests {
 	}
 
 	record Parcel(Set<String> tags, List<Object> sizes) {
+	}
+
+	static class Paid {
+
+		private final String type = "paid";
+
+		public long cents = 350;
+
+		public String getType() {
+			return this.type;
+		}
+
 	}
 
 	static class Desk {

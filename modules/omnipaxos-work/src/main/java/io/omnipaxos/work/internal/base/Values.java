@@ -50,8 +50,15 @@ public final class Values {
 
 	private final @Nullable Codecs own;
 
+	private final boolean finalFields;
+
 	public Values(@Nullable JsonMapper mapper) {
-		this.own = (mapper != null) ? new Codecs((sorted) -> JsonCodec.inOrder(mapper, sorted)) : null;
+		this((mapper != null) ? new Codecs((sorted) -> JsonCodec.inOrder(mapper, sorted)) : null, true);
+	}
+
+	private Values(@Nullable Codecs own, boolean finalFields) {
+		this.own = own;
+		this.finalFields = finalFields;
 	}
 
 	/**
@@ -175,7 +182,7 @@ public final class Values {
 
 	private String writeUsually(Type type, Object value, boolean sorted) {
 		try {
-			return writeWithFinalFields(type, value, sorted);
+			return this.finalFields ? writeWithFinalFields(type, value, sorted) : STANDARD.write(type, value, sorted);
 		}
 		catch (IllegalArgumentException ex) {
 			if (this.own == null) {
@@ -205,6 +212,16 @@ public final class Values {
 			return writeAll(elements, sorted);
 		}
 		return write(typeOf(value), value, sorted);
+	}
+
+	/**
+	 * Returns an answer or a message as releases before 0.0.8 have stored it, which gave
+	 * final fields no form of their own.
+	 * @param json what {@link #write(Object)} has returned for it
+	 */
+	public String earlierForm(Object value, String json) {
+		return (StoredJson.parse(json).mapper() == Mapper.PLAIN) ? json
+				: new Values(this.own, false).write(value);
 	}
 
 	/** Returns the class with which an answer or a message is written and compared. */

@@ -355,8 +355,9 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 	public CompletableFuture<Boolean> answer(String id, String name, Object value) {
 		Names.check(name);
 		String json = this.setup.values.write(Objects.requireNonNull(value, "An answer can't be null"));
+		String earlier = this.setup.values.earlierForm(value, json);
 		Deliveries deliveries = deliveries();
-		return change(id, () -> deliveries.answer(id, name, json, Values.typeOf(value)));
+		return change(id, () -> deliveries.answer(id, name, json, earlier, Values.typeOf(value)));
 	}
 
 	private <R extends @Nullable Object> CompletableFuture<R> change(String id, Supplier<CompletableFuture<R>> change) {
@@ -368,8 +369,9 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 		Names.check(name);
 		Objects.requireNonNull(messageId, "A message needs an id");
 		String json = this.setup.values.write(Objects.requireNonNull(value, "A message can't be null"));
+		String earlier = this.setup.values.earlierForm(value, json);
 		Deliveries deliveries = deliveries();
-		return change(id, () -> deliveries.send(id, name, json, messageId));
+		return change(id, () -> deliveries.send(id, name, json, earlier, messageId));
 	}
 
 	@Override

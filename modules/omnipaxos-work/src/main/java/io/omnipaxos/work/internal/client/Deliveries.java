@@ -10,9 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.state.RequestIdReusedException;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.archive.Lookups;
+import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Names;
+import io.omnipaxos.work.internal.base.Values;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.data.Step.Kind;
 import io.omnipaxos.work.internal.heap.Admission;
@@ -29,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes answers and messages to works. They are submitted with request ids, so that a
- * repetition has the same result after the work has ended and its steps are gone.
+ * repetition has the same result after the work has ended and its steps are gone. The
+ * first call may have had the {@linkplain Values#earlierForm earlier form} of the value.
  *
  * @param level the one of the {@link Levels} up to which the caller may add values
  */
@@ -42,9 +46,22 @@ public record Deliveries(Replicated<WorkTable> table, Setup setup, Lookups looku
 
 	private static final int MAX_PAUSES = 200;
 
-	CompletableFuture<Boolean> answer(String id, String name, String json, Class<?> type) {
+	CompletableFuture<Boolean> answer(String id, String name, String json, String earlier, Class<?> type) {
 		return answer(id, name, json, 0)
-			.thenCompose((has) -> has ? CompletableFuture.completedFuture(true) : hasInOtherForm(id, name, json, type));
+			.thenCompose((has) -> has ? CompletableFuture.completedFuture(true) : hasInOtherForm(id, name, json, type))
+			.thenCompose((has) -> (has || earlier.equals(json)) ? CompletableFuture.completedFuture(has)
+					: hasGot(id, name, earlier));
+	}
+
+	/**
+	 * Returns whether a work has got an answer, without giving it. After the end, only
+	 * the result of the request tells that.
+	 */
+	private CompletableFuture<Boolean> hasGot(String id, String name, String json) {
+		return this.calls.read((reports) -> {
+			Work work = reports.work(id);
+			return work.hasEnded() || verdict(work, name, json, reports.now()) != null;
+		}).thenCompose((settled) -> settled ? submitAnswer(id, name, json) : CompletableFuture.completedFuture(false));
 	}
 
 	/** Returns whether a work has an answer as an older release has written it. */
@@ -159,7 +176,7 @@ public record Deliveries(Replicated<WorkTable> table, Setup setup, Lookups looku
 		return (late || work.cancelling) ? Boolean.FALSE : null;
 	}
 
-	CompletableFuture<Boolean> send(String id, String name, String json, String messageId) {
+	CompletableFuture<Boolean> send(String id, String name, String json, String earlier, String messageId) {
 		return this.calls.read((reports) -> {
 			Work work = reports.work(id);
 
@@ -175,8 +192,14 @@ public record Deliveries(Replicated<WorkTable> table, Setup setup, Lookups looku
 			return target;
 		}).thenComposeAsync((target) -> deliver(target, name, json, () -> {
 			String key = target.requestId("message", name, messageId);
-			return submitOnce(id, key, new Send(id, name, json, key), 0);
+			CompletableFuture<Boolean> sent = submitOnce(id, key, new Send(id, name, json, key), 0);
+			return sent.exceptionallyCompose((failure) -> (isReuse(failure) && !earlier.equals(json))
+					? submitOnce(id, key, new Send(id, name, earlier, key), 0) : sent);
 		}), this.setup.threads.callbacks());
+	}
+
+	private static boolean isReuse(Throwable failure) {
+		return Failure.causes(failure).anyMatch(RequestIdReusedException.class::isInstance);
 	}
 
 	private static boolean awaitsMessage(Work work, String name) {
