@@ -3,6 +3,8 @@ package io.omnipaxos.spring.work;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -11,6 +13,7 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.spring.Servers;
+import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,34 @@ class StepConnectionsTests {
 		this.connections.abort("step");
 
 		await().until(() -> !isRunning());
+	}
+
+	@Test
+	void aStatementThatWaitsForALockEndsOnMySql() throws SQLException {
+		this.pool.setJdbcUrl(Servers.mySql());
+		String update = "UPDATE aborted.stock SET id = 2";
+		Callable<Boolean> waits = () -> !this.jdbc
+			.queryForList("SELECT id FROM information_schema.processlist WHERE info = ?", update)
+			.isEmpty();
+		GuardedTransactions transactions = Objects
+			.requireNonNull(GuardedTransactions.of(new DataSourceTransactionManager(this.pool)));
+		this.jdbc.execute("CREATE DATABASE aborted");
+		this.jdbc.execute("CREATE TABLE aborted.stock AS SELECT 1 AS id");
+		try (Connection other = this.pool.getConnection(); Statement lock = other.createStatement()) {
+			other.setAutoCommit(false);
+			lock.execute("DELETE FROM aborted.stock");
+			new Thread(new FutureTask<>(
+					() -> transactions.run((status) -> this.connections.during("step", this.pool, () -> {
+						this.jdbc.execute("SET innodb_lock_wait_timeout = 3600");
+						return String.valueOf(this.jdbc.update(update));
+					}))))
+				.start();
+			await().until(waits);
+
+			this.connections.abort("step");
+
+			await().until(() -> !waits.call());
+		}
 	}
 
 	private boolean isRunning() {

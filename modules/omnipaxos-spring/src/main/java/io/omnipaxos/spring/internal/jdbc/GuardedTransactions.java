@@ -254,10 +254,10 @@ public final class GuardedTransactions {
 		}
 		try {
 			Sessions sessions = (server == Server.MYSQL) ? Sessions.MYSQL : Sessions.POSTGRESQL;
-			WatchedTransaction transaction = new WatchedTransaction(connection, sessions,
+			Target target = new Target(this.dataSource, this.bypass, sessions);
+			WatchedTransaction transaction = new WatchedTransaction(connection, target,
 					Statements.within(Sessions.SILENCE, connection, (open) -> sessions.mark(open, pausing)));
 			TransactionSynchronizationManager.registerSynchronization(transaction);
-			Target target = new Target(this.dataSource, this.bypass, sessions);
 			TransactionWatch.add(target, transaction, lockedOut);
 			this.watched = target;
 		}

@@ -54,6 +54,9 @@ final class TransactionWatch {
 
 	private final Set<WatchedTransaction> open = ConcurrentHashMap.newKeySet();
 
+	/** The sessions whose connections were closed since the last round. */
+	private final Set<Long> lost = ConcurrentHashMap.newKeySet();
+
 	/**
 	 * Until when a transaction that has given up waiting for a lock counts as blocked.
 	 */
@@ -98,6 +101,16 @@ final class TransactionWatch {
 		}
 	}
 
+	/**
+	 * Ends a session whose connection was closed during a transaction. MySQL only notices
+	 * that after the statement, while the pool opens the next connection.
+	 */
+	static void addLost(Target target, long session) {
+		synchronized (RUNNING) {
+			of(target).lost.add(session);
+		}
+	}
+
 	private static TransactionWatch of(Target target) {
 		return RUNNING.computeIfAbsent(target.pool(), (first) -> {
 			TransactionWatch watch = new TransactionWatch(target);
@@ -119,11 +132,13 @@ final class TransactionWatch {
 		try {
 			this.open.removeIf(WatchedTransaction::hasEnded);
 			List<WatchedTransaction> old = this.open.stream().filter((one) -> one.isOlderThan(LONG)).toList();
-			if (old.isEmpty() && !blocked && !starved) {
+			Set<Long> closed = Set.copyOf(this.lost);
+			this.lost.removeAll(closed);
+			if (old.isEmpty() && closed.isEmpty() && !blocked && !starved) {
 				disconnect();
 			}
 			else {
-				check(old, blocked, starved);
+				check(old, closed, blocked, starved);
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
@@ -142,7 +157,7 @@ final class TransactionWatch {
 
 	private void continueIfNeeded() {
 		synchronized (RUNNING) {
-			if (this.open.isEmpty() && this.waiting.isEmpty() && this.connection == null) {
+			if (this.open.isEmpty() && this.waiting.isEmpty() && this.lost.isEmpty() && this.connection == null) {
 				RUNNING.remove(this.target.pool());
 			}
 			else {
@@ -151,7 +166,8 @@ final class TransactionWatch {
 		}
 	}
 
-	private void check(List<WatchedTransaction> old, boolean lockedOut, boolean starved) throws SQLException {
+	private void check(List<WatchedTransaction> old, Set<Long> closed, boolean lockedOut, boolean starved)
+			throws SQLException {
 		if (this.connection == null) {
 			this.connection = WatchConnection.open(this.target.connections(), this.target.sessions());
 		}
@@ -175,6 +191,7 @@ final class TransactionWatch {
 			abort(watch, silent, all);
 		}
 		old.forEach((own) -> all.remove(own.session()));
+		endLost(watch, closed, all.values());
 		// In a full pooler, the watch of a living instance may lack its connection, too.
 		boolean suspect = this.target.bypass() != null || all.values().stream().anyMatch(Session::blocked);
 		checkOthers(watch, all.values(), lockedOut || !blocked.isEmpty() || (starved && suspect));
@@ -193,6 +210,13 @@ final class TransactionWatch {
 			// timeout.
 			Background.CALLS.execute(transaction::abort);
 		}
+	}
+
+	/** After a fail-over, another client may have the ID of a session. */
+	private static void endLost(WatchConnection watch, Set<Long> closed, Collection<Session> others) {
+		others.stream()
+			.filter((one) -> closed.contains(one.id()) && one.marked() && !one.vouched() && !one.idle())
+			.forEach((one) -> end(watch, one.id()));
 	}
 
 	private void checkOthers(WatchConnection watch, Collection<Session> others, boolean blocked) {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.spring.internal.jdbc.Sessions.Mark;
 import io.omnipaxos.spring.internal.jdbc.Sessions.Session;
+import io.omnipaxos.spring.internal.jdbc.TransactionWatch.Target;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,7 @@ final class WatchedTransaction implements TransactionSynchronization {
 	/** Unlike the wrappers of pools and tracers, drivers serialize concurrent calls. */
 	private final Connection physical;
 
-	private final Sessions sessions;
+	private final Target target;
 
 	private final Mark mark;
 
@@ -46,10 +47,10 @@ final class WatchedTransaction implements TransactionSynchronization {
 
 	private int silentRounds;
 
-	WatchedTransaction(Connection pooled, Sessions sessions, Mark mark) throws SQLException {
+	WatchedTransaction(Connection pooled, Target target, Mark mark) throws SQLException {
 		this.pooled = pooled;
 		this.physical = pooled.isWrapperFor(Connection.class) ? pooled.unwrap(Connection.class) : pooled;
-		this.sessions = sessions;
+		this.target = target;
 		this.mark = mark;
 	}
 
@@ -92,7 +93,7 @@ final class WatchedTransaction implements TransactionSynchronization {
 	 */
 	private void awaitDriver() {
 		try {
-			if (this.sessions == Sessions.POSTGRESQL) {
+			if (this.target.sessions() == Sessions.POSTGRESQL) {
 				this.physical.getWarnings();
 			}
 			else {
@@ -136,7 +137,8 @@ final class WatchedTransaction implements TransactionSynchronization {
 			}
 		}
 		catch (SQLException ex) {
-			logger.debug("The connection was lost, and its mark with it", ex);
+			logger.debug("The connection was lost, and its session may still run a statement", ex);
+			TransactionWatch.addLost(this.target, session());
 		}
 	}
 
