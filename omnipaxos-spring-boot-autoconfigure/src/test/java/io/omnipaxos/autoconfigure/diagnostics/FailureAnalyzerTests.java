@@ -73,6 +73,13 @@ class FailureAnalyzerTests {
 				"It does not describe a cluster: a pid is listed twice among the nodes [n1, n1].");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "attempts", "timeout" })
+	void optionOfJobsWithoutAName(String option, CapturedOutput output) {
+		assertFails("omnipaxos.work." + option, "5");
+		assertThat(output).contains("needs the name of a method", "For all jobs, set 'omnipaxos.work.jobs." + option);
+	}
+
 	@Test
 	void addressOfAPeerThatIsMissing(CapturedOutput output) {
 		assertFailsOnTheWeb("omnipaxos.cluster.nodes", "1,2");

@@ -6,6 +6,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,16 +33,23 @@ record KnownProperties(List<ConfigurationPropertyName> values, List<Configuratio
 	static KnownProperties read() {
 		List<ConfigurationPropertyName> values = new ArrayList<>();
 		List<ConfigurationPropertyName> containers = new ArrayList<>();
+		types().forEach(
+				(name, type) -> (type.contains("<") ? containers : values).add(ConfigurationPropertyName.of(name)));
+		return new KnownProperties(values, containers);
+	}
+
+	/** Returns the Java type of each property, by its name. */
+	static Map<String, String> types() {
+		Map<String, String> types = new LinkedHashMap<>();
 		if (metadata().get("properties") instanceof List<?> properties) {
 			for (Object entry : properties) {
 				if (entry instanceof Map<?, ?> property && property.get("name") instanceof String name
 						&& name.startsWith("omnipaxos.")) {
-					boolean generic = String.valueOf(property.get("type")).contains("<");
-					(generic ? containers : values).add(ConfigurationPropertyName.of(name));
+					types.put(name, String.valueOf(property.get("type")));
 				}
 			}
 		}
-		return new KnownProperties(values, containers);
+		return types;
 	}
 
 	private static Map<String, Object> metadata() {

@@ -20,9 +20,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Warns of settings without an effect, and refuses those that a build ahead of time has
- * decided differently. Makes the mode a bean if no condition has. Runs before any bean is
- * created, so that its warnings also explain a start that fails.
+ * Warns of settings without an effect or a unit, and refuses those that a build ahead of
+ * time has decided differently. Makes the mode a bean if no condition has. Runs before
+ * any bean is created, so that its warnings also explain a start that fails.
  */
 public final class SettingsCheck implements BeanFactoryPostProcessor {
 
@@ -46,6 +46,7 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 			logger.warn("'{}' is ignored, because there is no such property. The nearest one is '{}'", unknown.key(),
 					unknown.nearest());
 		}
+		BareDurations.in(this.environment).forEach(SettingsCheck::warnOfMissingUnit);
 		// After a build ahead of time, no condition has registered the surroundings.
 		ClusterMode asked = ClusterMode.askedFor(this.environment, Surroundings.of(this.environment, beans));
 		if (!beans.containsBeanDefinition(Built.class.getName())) {
@@ -74,6 +75,11 @@ public final class SettingsCheck implements BeanFactoryPostProcessor {
 		if (mode == ClusterMode.STATIC || mode == ClusterMode.NETWORK) {
 			warnOfOtherStorages((mode == ClusterMode.NETWORK) ? "memory" : built.storage(), ignored);
 		}
+	}
+
+	private static void warnOfMissingUnit(String property, String number) {
+		logger.warn("'{}={}' has no unit, so it means milliseconds. Write {}s for seconds, or {}ms to keep it",
+				property, number, number, number);
 	}
 
 	private void warnOfOtherStorages(String usual, List<String> named) {

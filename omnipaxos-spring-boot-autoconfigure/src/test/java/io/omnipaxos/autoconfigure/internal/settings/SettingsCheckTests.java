@@ -57,6 +57,18 @@ class SettingsCheckTests {
 	}
 
 	@Test
+	void smallDurationsWithoutAUnitAreNamed(CapturedOutput output) {
+		check(ClusterMode.DIRECTORY, "omnipaxos.work.jobs.timeout=30", "omnipaxos.work.timeout.mail.send=999",
+				"omnipaxos.state.eraseWithin=2", "omnipaxos.work.timeout.unlimited=0", "omnipaxos.resend-timeout=1000",
+				"omnipaxos.flush-timeout=20ms", "omnipaxos.work.retention=30");
+
+		assertThat(output)
+			.contains("'omnipaxos.work.jobs.timeout=30' has no unit", "Write 30s for seconds, or 30ms",
+					"'omnipaxos.work.timeout.mail.send=999'", "'omnipaxos.state.erase-within=2'")
+			.doesNotContain("unlimited", "resend-timeout", "flush-timeout", "retention");
+	}
+
+	@Test
 	void settingsOfAnotherModeAreNamed(CapturedOutput output) {
 		this.application.withPropertyValues("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1")
 			.run((context) -> assertThat(context).hasNotFailed());
