@@ -5,15 +5,21 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.StepTracing;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.run.Attempt;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 import org.springframework.boot.WebApplicationType;
@@ -90,6 +97,30 @@ class JobPropertiesTests {
 
 		assertThat(this.work.result("job-1", String.class)).succeedsWithin(Patience.LIMIT)
 			.isEqualTo("{beans=first job-1, second job-1, requestId=17, workId=job-1, workMethod=jobs.context}");
+	}
+
+	@Test
+	void theWarningOfAFailedJobHasItsMdc() {
+		Queue<Map<String, String>> contexts = new ConcurrentLinkedQueue<>();
+		AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+			@Override
+			protected void append(ILoggingEvent event) {
+				contexts.add(event.getMDCPropertyMap());
+			}
+		};
+		Logger logger = (Logger) LoggerFactory.getLogger(Attempt.class);
+		appender.start();
+		logger.addAppender(appender);
+		MDC.put("requestId", "18");
+		try {
+			this.work.enqueue(Jobs::fatal, "x").join();
+
+			await().until(() -> contexts.stream().anyMatch((context) -> "18".equals(context.get("requestId"))));
+		}
+		finally {
+			MDC.clear();
+			logger.detachAppender(appender);
+		}
 	}
 
 	@Test

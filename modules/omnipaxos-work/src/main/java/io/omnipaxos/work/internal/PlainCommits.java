@@ -60,8 +60,12 @@ public final class PlainCommits {
 	 */
 	public synchronized boolean forbid(Thread step) {
 		this.forbidden = true;
-		return this.committing.isEmpty()
-				&& (!this.open.isEmpty() || Stream.of(step.getStackTrace()).noneMatch((frame) -> writes(frame, step)));
+		return this.committing.isEmpty() && (!this.open.isEmpty() || !isInStatement(step));
+	}
+
+	/** Returns whether a thread is executing a statement or a commit through JDBC. */
+	public static boolean isInStatement(Thread step) {
+		return Stream.of(step.getStackTrace()).anyMatch((frame) -> writes(frame, step));
 	}
 
 	private static boolean writes(StackTraceElement frame, Thread step) {

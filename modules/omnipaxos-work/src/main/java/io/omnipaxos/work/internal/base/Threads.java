@@ -73,6 +73,10 @@ public final class Threads {
 		return (ThreadFactory) type.getMethod("factory").invoke(builder);
 	}
 
+	public boolean areVirtual() {
+		return !this.factories.equals(this.platform);
+	}
+
 	/** Returns how many works run at the same time, and how many branches of them. */
 	public int atOnce() {
 		return this.factories.atOnce();

@@ -9,11 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.omnipaxos.node.state.Command;
@@ -24,7 +21,6 @@ import io.omnipaxos.work.StepFailedException;
 import io.omnipaxos.work.WorkTransactions;
 import io.omnipaxos.work.internal.AdvisedJob;
 import io.omnipaxos.work.internal.Claimant;
-import io.omnipaxos.work.internal.PlainCommits;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.base.Pauses;
@@ -54,9 +50,6 @@ public final class Attempt {
 	/** Only longer steps are worth a command that says that they run. */
 	private static final Duration LONG = Duration.ofMillis(500);
 
-	/** How long an interrupted step gets to end before its method continues. */
-	private static final Duration GRACE = Duration.ofSeconds(1);
-
 	private static final String HAS_RUN = "The step has taken effect, so a retry does not run it again. Run it without a"
 			+ " result, and read what you need in a further step. If it may run again, rename it, and let it return an"
 			+ " ID or a record";
@@ -79,8 +72,7 @@ public final class Attempt {
 	/** Absent if the step is not transactional. */
 	private final @Nullable StepTransaction transaction;
 
-	/** Lets the next step that needs a connection begin. */
-	private final Runnable release;
+	private final InterruptibleCall call;
 
 	private final Claimant claimant = Claimant.current();
 
@@ -95,25 +87,16 @@ public final class Attempt {
 
 	private boolean over;
 
-	private boolean released;
-
-	/** The thread that runs the code of the step, while it does. */
-	private @Nullable Thread caller;
-
-	/** Its job was cancelled, and has used up its grace period. */
-	private volatile boolean interrupted;
-
 	/** The stored step if this attempt has failed, and another one follows. */
 	private @Nullable Step pause;
 
-	/** The step was interrupted, and its result will not be used. */
-	private volatile boolean abandoned;
+	/** The MDC with which its code has begun, and with which a failure is logged. */
+	private volatile @Nullable Map<String, String> context;
 
 	/** What the step has returned, by its JSON, if its type would not restore it. */
 	private final Map<String, Object> unreadable = new ConcurrentHashMap<>();
 
 	private Attempt(Journal journal, Branch branch, String name, Options options, Step running, Runnable release) {
-		this.release = release;
 		this.journal = journal;
 		this.setup = journal.host.setup();
 		this.branch = branch;
@@ -122,6 +105,8 @@ public final class Attempt {
 		this.running = running;
 		this.key = keyOf(journal, name);
 		this.transaction = options.transactional() ? new StepTransaction(journal, name, this.key) : null;
+		this.call = new InterruptibleCall(journal, branch, name, this.key, options.timeout(), this.transaction,
+				release);
 		this.begunAt = this.setup.clock.millis();
 	}
 
@@ -228,7 +213,7 @@ public final class Attempt {
 	private @Nullable Object run(Type type, StepCall<?> step) {
 		String json;
 		try {
-			json = callWatched(() -> callInterruptibly(() -> callTraced(type, () -> call(step))));
+			json = callWatched(() -> callTraced(type, () -> call(step)));
 		}
 		catch (Unstorable ex) {
 			throw unstorable(Objects.requireNonNull(ex.getCause()));
@@ -285,91 +270,32 @@ public final class Attempt {
 		}
 	}
 
-	private @Nullable String callInterruptibly(Callable<@Nullable String> step) throws Exception {
-		setCaller(Thread.currentThread());
-		try {
-			checkInterrupt();
-			String json = step.call();
-			// A job may return early when it is interrupted. Only a commit shows that it
-			// is done.
-			if (this.transaction == null) {
-				checkInterrupt();
-			}
-			return json;
-		}
-		finally {
-			setCaller(null);
-		}
-	}
-
-	private synchronized void setCaller(@Nullable Thread thread) {
-		this.caller = thread;
-	}
-
-	private void checkInterrupt() throws InterruptedException {
-		if (this.interrupted) {
-			throw new InterruptedException("The job was cancelled");
-		}
-	}
-
 	/** Interrupts a cancelled job, and returns false if that was done before. */
-	public synchronized boolean interrupt() {
-		if (this.interrupted) {
-			return false;
-		}
-		this.interrupted = true;
-		if (this.transaction != null) {
-			this.transaction.abandon();
-		}
-		if (this.caller != null) {
-			this.caller.interrupt();
-		}
-		return true;
+	public boolean interrupt() {
+		return this.call.interrupt();
 	}
 
 	/**
-	 * Lets a job end without the thread that has ignored its interrupt. Stores its result
-	 * if it has committed, as one has that hangs in a callback of the commit.
+	 * Takes its connection from a job that has ignored its interrupt. Stores its result
+	 * if it has committed, as one has that hangs in a callback of the commit. It may be
+	 * repeated.
 	 */
 	public void giveUp() {
-		logger.warn("The cancelled job '{}' has ignored its interrupt. Its thread keeps running, but no longer counts",
-				this.journal.work.label());
 		if (this.transaction != null && !this.transaction.abandon()) {
 			this.transaction.awaitOutcome(new Branch(null, null))
 				.map((committed) -> ended(Phase.DONE, committed.json(), this.running.attempts()))
 				.ifPresent((done) -> this.journal.host.tell(this.journal.storing(this.name, done)));
 		}
-		abort();
-	}
-
-	/**
-	 * Hung jobs would otherwise keep their locks, and all connections from other jobs.
-	 */
-	private void abort() {
-		if (this.transaction == null || this.transaction.abort()) {
-			release();
-		}
-	}
-
-	private void release() {
-		synchronized (this) {
-			if (this.released) {
-				return;
-			}
-			this.released = true;
-		}
-		this.release.run();
-	}
-
-	private boolean isJob() {
-		return this.journal.method.job() != null;
+		this.call.abort();
 	}
 
 	private @Nullable String callTraced(Type type, Callable<@Nullable Object> code) throws Exception {
 		Snapshot work = this.journal.work;
-		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(),
-				() -> (this.transaction != null) ? callTransactional(this.transaction, type, code)
-						: callPlain(() -> write(type, code.call())));
+		return this.setup.tracing.<@Nullable String>step(work.id(), work.method(), this.name, work.trace(), () -> {
+			this.context = MDC.getCopyOfContextMap();
+			return (this.transaction != null) ? callTransactional(this.transaction, type, code)
+					: callPlain(() -> write(type, code.call()));
+		});
 	}
 
 	private @Nullable String callTransactional(StepTransaction transaction, Type type, Callable<@Nullable Object> code)
@@ -407,13 +333,7 @@ public final class Attempt {
 		this.branch.step = this.name;
 		this.journal.attempts.add(this);
 		try {
-			Duration timeout = this.options.timeout();
-			CompletableFuture<?> previous = this.journal.host.runs().lingering.get(this.key);
-			if (previous != null && !await(previous, Objects.requireNonNullElse(timeout, GRACE))) {
-				throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
-			}
-			return (timeout != null || this.branch.lost != null)
-					? callWithin(Objects.requireNonNullElse(timeout, Pauses.LONGEST), step) : step.call();
+			return this.call.run(step);
 		}
 		catch (Exception ex) {
 			if (this.transaction == null || !this.transaction.mayHaveCommitted()) {
@@ -429,128 +349,11 @@ public final class Attempt {
 			this.journal.attempts.remove(this);
 			this.claimant.end();
 			end();
-			releaseAfterCode();
+			this.call.releaseAfterCode();
 			this.journal.host.returned(this.journal.work);
 			// The next step must not find the flag that this one has set.
 			Thread.interrupted();
 		}
-	}
-
-	/** A step that has outlived its timeout still has its connection. */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void releaseAfterCode() {
-		CompletableFuture<?> lingering = this.abandoned ? this.journal.host.runs().lingering.get(this.key) : null;
-		if (lingering != null) {
-			lingering.whenComplete((json, failure) -> release());
-		}
-		else {
-			release();
-		}
-	}
-
-	/** Uses another thread, because a step may ignore the interrupt. */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private @Nullable String callWithin(Duration timeout, Callable<@Nullable String> step) throws Throwable {
-		CompletableFuture<@Nullable String> result = new CompletableFuture<>();
-		Branch own = new Branch(null, null);
-		own.step = this.name;
-		PlainCommits commits = new PlainCommits();
-		Thread thread = start(own, commits, step, result);
-		Duration rest = awaitStep(result, timeout);
-		if (result.isDone()) {
-			this.branch.left = own.left;
-			try {
-				return result.get();
-			}
-			catch (ExecutionException ex) {
-				throw Objects.requireNonNull(ex.getCause());
-			}
-		}
-		TimeoutException late = new TimeoutException("The step has not ended within " + timeout);
-		late.setStackTrace(thread.getStackTrace());
-		this.journal.host.runs().lingering.put(this.key, result);
-		result.whenComplete((json, failure) -> this.journal.host.runs().lingering.remove(this.key, result));
-		this.abandoned = true;
-		boolean committing = this.transaction != null && !this.transaction.abandon();
-		thread.interrupt();
-		if (committing) {
-			throw late;
-		}
-		awaitInterrupted(result, rest);
-		if (this.transaction == null && this.journal.names.hasCompensations() && !this.journal.isUndoing(this.branch)) {
-			awaitCommits(commits, thread, result);
-		}
-		if (this.branch.hasLost() && result.isDone() && !result.isCompletedExceptionally()) {
-			return result.get();
-		}
-		this.branch.checkRace();
-		throw this.journal.isCancelling() ? this.branch.leave(Why.CANCELLED, "the workflow was cancelled") : late;
-	}
-
-	private void awaitInterrupted(CompletableFuture<?> result, Duration rest) {
-		// No compensation must overtake the step that it undoes.
-		boolean patient = !this.branch.hasLost() || this.journal.names.hasCompensations();
-		await(result, (patient && rest.compareTo(GRACE) > 0) ? rest : GRACE);
-		if (isJob() && !result.isDone()) {
-			abort();
-		}
-	}
-
-	/** The database ignores an interrupt, and tells the outcome only to the step. */
-	private void awaitCommits(PlainCommits commits, Thread step, CompletableFuture<?> result) {
-		for (int tried = 0; !result.isDone() && !commits.forbid(step); tried++) {
-			if (!this.journal.host.isHeld() || this.journal.host.isClosing()) {
-				throw this.branch.leave(Why.STOPPED, "this node stops, or has lost its connections");
-			}
-			StepTransaction.logWait(this.journal, this.name, tried, "It was interrupted while it writes");
-			await(result, GRACE);
-		}
-	}
-
-	/**
-	 * Returns what is left of a timeout, against which no wait for a connection counts.
-	 */
-	private Duration awaitStep(CompletableFuture<?> result, Duration timeout) {
-		long started = this.claimant.nanoTime();
-		CompletableFuture<?> end = endOrInterruption(result);
-		Duration rest = timeout;
-		while (rest.toMillis() > 0 && !end.isDone()) {
-			await(end, rest);
-			rest = timeout.minusNanos(this.claimant.nanoTime() - started);
-		}
-		return rest;
-	}
-
-	private CompletableFuture<?> endOrInterruption(CompletableFuture<?> result) {
-		boolean cancellable = hasTimeout() && !isJob() && !this.journal.isUndoing(this.branch);
-		return CompletableFuture.anyOf(result, cancellable ? this.journal.cancelled : result,
-				(this.branch.lost != null) ? this.branch.lost : result);
-	}
-
-	private Thread start(Branch own, PlainCommits commits, Callable<@Nullable String> step,
-			CompletableFuture<@Nullable String> result) {
-		Map<String, String> context = MDC.getCopyOfContextMap();
-		return this.setup.threads.startHelper(() -> {
-			this.journal.use(own);
-			this.claimant.bind();
-			commits.bind();
-			try {
-				MDC.setContextMap((context != null) ? context : Map.of());
-				result.complete(step.call());
-			}
-			catch (Throwable ex) {
-				result.completeExceptionally(ex);
-			}
-		});
-	}
-
-	/**
-	 * Returns whether a future has completed in time. An interrupt does not end the wait.
-	 */
-	private static boolean await(CompletableFuture<?> future, Duration patience) {
-		return future.handle((result, failure) -> true)
-			.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS)
-			.join();
 	}
 
 	/**
@@ -562,7 +365,7 @@ public final class Attempt {
 			throw this.branch.left;
 		}
 		this.branch.check(this.journal.misuse);
-		if (this.interrupted) {
+		if (this.call.isInterrupted()) {
 			// This leaves the method, without a failure to report.
 			this.journal.confirm(this.branch);
 		}
@@ -574,12 +377,7 @@ public final class Attempt {
 		Failure failure = Failure.of(thrown);
 		boolean last = this.options.isLast(attempt, thrown);
 		if (last || !Pauses.isPoll(failure.reason())) {
-			logger
-				.atLevel(last ? Level.WARN
-						: this.journal.host.runs().retryWarnings.next(this.journal.work.method(), System.nanoTime()))
-				.setCause(isNew(failure) ? thrown : null)
-				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
-						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));
+			log(thrown, failure, attempt, last);
 			IncidentReporter.send(this.journal, this.name, attempt,
 					TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.begun), thrown);
 		}
@@ -592,6 +390,22 @@ public final class Attempt {
 		}
 		store(Phase.FAILED, failure.text(), attempt);
 		throw new StepFailedException(this.name, failure.text());
+	}
+
+	private void log(Throwable thrown, Failure failure, int attempt, boolean last) {
+		Map<String, String> before = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
+		MDC.setContextMap(Objects.requireNonNullElse(this.context, before));
+		try {
+			logger
+				.atLevel(last ? Level.WARN
+						: this.journal.host.runs().retryWarnings.next(this.journal.work.method(), System.nanoTime()))
+				.setCause(isNew(failure) ? thrown : null)
+				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
+						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));
+		}
+		finally {
+			MDC.setContextMap(before);
+		}
 	}
 
 	/**
@@ -653,7 +467,7 @@ public final class Attempt {
 			cluster.accept(
 					new RunCommand.Begin(work.id(), this.journal.turn, this.name, starts.getOrDefault(this.name, 0)));
 		}
-		if (!this.over && isJob()) {
+		if (!this.over && this.journal.method.job() != null) {
 			cluster.accept(this.journal.crashes.shutdown());
 		}
 	}

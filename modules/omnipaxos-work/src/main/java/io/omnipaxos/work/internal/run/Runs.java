@@ -34,6 +34,8 @@ public final class Runs {
 	/** Absent without a connection pool that tells its demand. */
 	public volatile @Nullable PoolShare pool;
 
+	final OrphanedStatements orphans = new OrphanedStatements();
+
 	final RetryWarnings retryWarnings = new RetryWarnings();
 
 	private final Map<Map.Entry<String, Outcome>, LongAdder> outcomes = new ConcurrentHashMap<>();
