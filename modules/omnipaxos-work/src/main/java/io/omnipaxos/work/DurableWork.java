@@ -221,7 +221,9 @@ public interface DurableWork {
 	 * <p>
 	 * A running job gets five seconds, and is done if it succeeds in that time. Then it
 	 * is interrupted, and is cancelled even if it ignores that. Its transaction can no
-	 * longer commit.
+	 * longer commit. A job with {@code perKey}, or with {@code atOnce = 1}, must not
+	 * overlap with the next one. So it only frees its slot of the {@code concurrency},
+	 * and stays running until it returns, times out, or is cancelled again.
 	 * <p>
 	 * If such a job is {@code @Transactional}, its connection is closed, which releases
 	 * its locks. A transaction that the job has begun in another way may still commit. On

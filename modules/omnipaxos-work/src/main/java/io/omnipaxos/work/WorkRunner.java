@@ -251,8 +251,8 @@ public final class WorkRunner {
 
 	/**
 	 * Sets how many jobs this node runs at a time, apart from methods with limits of
-	 * their own. By default, that is eight. A method that runs no job may always begin
-	 * one. Call it before {@link #start}.
+	 * their own. A method that runs no job may still begin one. By default, the node runs
+	 * eight jobs, and each method may always run three. Call it before {@link #start}.
 	 * @throws IllegalArgumentException if it is below one
 	 */
 	public void concurrency(int jobs) {
@@ -262,6 +262,7 @@ public final class WorkRunner {
 				.formatted(jobs));
 		}
 		this.setup.concurrency = jobs;
+		this.setup.minSlots = 1;
 	}
 
 	/**

@@ -1,19 +1,23 @@
 package io.omnipaxos.work;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.state.Stuck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -47,6 +51,51 @@ class JobEndTests {
 
 		this.cluster.await(healthy, State.DONE);
 		assertThat(this.hooks.calls).hasSize(ids.size() + 1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "upload,false", "upload,true", "alone,false" })
+	void aCancelledJobFreesItsSlotButKeepsItsKey(String method, boolean cancelledAgain) {
+		answer(this.cluster.stop(0));
+		this.cluster.runner(0).concurrency(1);
+		this.cluster.startAgain(0);
+		String first = answer(this.work.enqueue("hooks." + method, "deaf"));
+		patiently().until(this.hooks.answers::hasQueuedThreads);
+		answer(this.work.enqueue("hooks." + method, "deaf"));
+		String otherKey = answer(this.work.enqueue(Hooks::upload, "healthy"));
+
+		answer(this.cluster.work(1).cancel(first));
+
+		patiently().during(Duration.ofSeconds(4)).until(() -> {
+			this.cluster.pass(Duration.ofSeconds(1));
+			return this.cluster.status(otherKey).state() == State.DONE;
+		});
+		assertThat(this.hooks.calls).containsExactly("deaf", "healthy");
+		assertThat(this.cluster.status(first).reason()).contains("cancel it again");
+
+		if (cancelledAgain) {
+			answer(this.cluster.work(2).cancel(first));
+		}
+		else {
+			this.hooks.answers.release();
+		}
+
+		this.cluster.await(first, State.CANCELLED);
+		patiently().until(() -> this.hooks.calls.size() == 3);
+	}
+
+	@Test
+	void aJobThatEndsWithoutARunIsCountedOnce() {
+		patiently().until(() -> this.cluster.look((table) -> table.jobs != null));
+		String id = answer(this.work.enqueueAt(Instant.now().plus(Duration.ofDays(1)), Hooks::call, "healthy"));
+
+		IntStream.range(0, 3).forEach((node) -> answer(this.cluster.work(node).cancel(id)));
+
+		Number cancelled = ((Inspection.Source) this.work).inspection()
+			.outcomes()
+			.getOrDefault("hooks.call", Map.of())
+			.getOrDefault("cancelled", 0);
+		patiently().during(Duration.ofSeconds(2)).until(() -> cancelled.intValue() == 1);
 	}
 
 	@Test
@@ -136,6 +185,16 @@ class JobEndTests {
 					}
 				}
 			}
+		}
+
+		@Durable(perKey = 1)
+		void upload(String kind) throws InterruptedException {
+			call(kind);
+		}
+
+		@Durable(atOnce = 1)
+		void alone(String kind) throws InterruptedException {
+			call(kind);
 		}
 
 		@Durable(perKey = 1, attempts = 1)

@@ -27,6 +27,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -61,7 +62,9 @@ public final class OmniPaxosWorkAutoConfiguration {
 		runner.trace(tracing(beans, jobs.mdc()));
 		runner.jobOptions(jobs.jobs().attempts(), jobs.jobs().timeout(), jobs.attempts(), jobs.timeouts());
 		runner.runWorkflows(queues.run());
-		runner.concurrency(queues.concurrency());
+		if (Binder.get(environment).bind("omnipaxos.work.concurrency", Integer.class).isBound()) {
+			runner.concurrency(queues.concurrency());
+		}
 		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
 		kept.applyTo(runner, environment);
 		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));

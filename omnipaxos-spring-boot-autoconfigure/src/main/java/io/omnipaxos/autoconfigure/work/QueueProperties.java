@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param run Whether this instance runs jobs and workflows. If not, it can still start
  * them.
  * @param concurrency How many jobs an instance runs at a time, apart from methods with
- * atOnce or perSecond.
+ * atOnce or perSecond. Each method may always run three jobs, or one if this is set.
  * @param atOnce Replaces atOnce of @Durable, by the name of the method. Zero is no limit.
  * @param perSecond Replaces perSecond of @Durable, by the name of the method. Zero is no
  * limit.

@@ -63,6 +63,9 @@ public final class Setup {
 	/** How many jobs without limits this node runs at a time. */
 	public volatile int concurrency = DEFAULT_CONCURRENCY;
 
+	/** How many of those jobs a method may run although others have all slots. */
+	public volatile int minSlots = 3;
+
 	public volatile MethodLimits limits = MethodLimits.DECLARED;
 
 	public Setup(InstantSource clock) {

@@ -21,6 +21,8 @@ public final class Activity {
 	/** The latest reports of the workers that have a backlog, by their numbers. */
 	final Map<Long, BacklogReport> reports = new HashMap<>();
 
+	public final UncountedEnds uncounted = new UncountedEnds();
+
 	public final Holds holds = new Holds();
 
 	/** How many works of each method have ended in each of its latest seconds. */

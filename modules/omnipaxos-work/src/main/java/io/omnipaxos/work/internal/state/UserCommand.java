@@ -351,11 +351,13 @@ public sealed interface UserCommand<R extends @Nullable Object> extends WorkComm
 			if (work.state == State.DONE) {
 				throw new WorkRefusedException("The workflow '%s' is done".formatted(this.id));
 			}
+			work.cancelledAgain = work.cancelling;
 			// After a crash, only a run can find out whether the job has committed.
 			boolean inDoubt = work.starts != null && !table.workersWith(work.method).isEmpty();
 			if (table.isJob(work.method) && work.state != State.RUNNING && !work.hasEnded() && !inDoubt
 					&& work.children().isEmpty()) {
 				endJob(table, work, at);
+				table.history().activity.uncounted.add(table, work);
 			}
 			else {
 				Children.cancel(table, this.id, at);

@@ -177,6 +177,9 @@ public final class Work implements Sparse, Cloneable {
 	/** Whether its values were erased after its end. */
 	public boolean erased;
 
+	/** Whether this node has applied a second cancellation. No command reads it. */
+	public transient boolean cancelledAgain;
+
 	/** Whether one of its texts takes two bytes for a character. */
 	public transient boolean wide;
 

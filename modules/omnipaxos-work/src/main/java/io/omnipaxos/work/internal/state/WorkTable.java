@@ -293,8 +293,17 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 	}
 
 	/** Returns whether a method is known to be a job. */
-	boolean isJob(String method) {
+	public boolean isJob(String method) {
 		return this.jobs != null && this.jobs.contains(method);
+	}
+
+	/**
+	 * Returns whether other works rely on not running next to this one: those of its key,
+	 * or all of its method if only one may run.
+	 */
+	public boolean isExclusive(Work work) {
+		Gate gate = this.gates.get(work.method);
+		return work.limitKey != null || (gate != null && gate.atOnce == 1);
 	}
 
 	public boolean isPaused(String method) {

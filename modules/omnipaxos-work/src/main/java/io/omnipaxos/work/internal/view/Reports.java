@@ -279,6 +279,10 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 			return gate.paused ? "waits until its method is resumed"
 					: "waits for its turn, because the method has a limit";
 		}
+		if (work.cancelling && work.state == State.RUNNING && this.table.isJob(work.method)
+				&& this.table.isExclusive(work)) {
+			return "is cancelled, and the next job waits until it returns. To let them overlap, cancel it again";
+		}
 		return reasonAtSteps(work, current);
 	}
 

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Ends the cancelled jobs of a worker: a queued one without a place, and a running one by
  * an interrupt after its grace period, or without its thread if it still runs a second
- * later. For one thread at a time.
+ * later. A job that must not overlap with the next one only loses its slot then, unless
+ * it is cancelled again. For one thread at a time.
  */
 final class CancelledJobs {
 
@@ -57,6 +58,9 @@ final class CancelledJobs {
 	/** The jobs that a thread of this class is ending. */
 	private final Set<Ticket> ending = ConcurrentHashMap.newKeySet();
 
+	/** The jobs that have lost their slots, and keep their keys. */
+	private final Set<Ticket> detached = ConcurrentHashMap.newKeySet();
+
 	/** When the grace period of each job ends, in milliseconds. */
 	private Map<Ticket, Long> deadlines = Map.of();
 
@@ -76,7 +80,10 @@ final class CancelledJobs {
 	/** Is called every second, and does not wait. */
 	void tick() {
 		if (this.last.isDone()) {
-			this.last = this.table.readLocal(this::find).thenAccept(this::endAll).thenCompose((ended) -> declare());
+			this.last = this.table.readLocal((works) -> {
+				count(works);
+				return find(works);
+			}).thenAccept(this::endAll).thenCompose((ended) -> declare());
 		}
 	}
 
@@ -105,6 +112,11 @@ final class CancelledJobs {
 			.collect(Collectors.toSet());
 	}
 
+	private void count(WorkTable works) {
+		works.history().activity.uncounted.take(this.worker)
+			.forEach((end, jobs) -> this.runs.outcomes(end.method(), end.outcome()).add(jobs));
+	}
+
 	private List<Cancelled> find(WorkTable works) {
 		Worker own = works.workers().get(this.worker);
 		List<Cancelled> found = new ArrayList<>();
@@ -112,7 +124,9 @@ final class CancelledJobs {
 			Work work = works.work(id);
 			if (work.cancelling && this.setup.method(work.method).job() != null) {
 				Work parent = Children.parent(works, work);
-				found.add(new Cancelled(Ticket.of(id, work), parent != null && parent.cancelling));
+				boolean forced = work.cancelledAgain || (parent != null && parent.cancelledAgain);
+				found.add(new Cancelled(Ticket.of(id, work), parent != null && parent.cancelling,
+						works.isExclusive(work) && !forced));
 			}
 		}
 		return found;
@@ -133,6 +147,7 @@ final class CancelledJobs {
 			}
 		}
 		this.deadlines = next;
+		this.detached.retainAll(next.keySet());
 	}
 
 	private void endRunning(Cancelled job, Journal run, long lateMillis) {
@@ -142,8 +157,14 @@ final class CancelledJobs {
 		}
 		// The compensations of a parent should not overtake its child.
 		boolean patient = job.withParent() && lateMillis < Stuck.OVERDUE.toMillis();
-		if (!patient && isStalled(run) && begin(job.ticket())) {
-			this.setup.threads.startUrgent(() -> end(job.ticket(), () -> giveUp(job.ticket(), run)));
+		if (patient || !isStalled(run)) {
+			return;
+		}
+		Ticket ticket = job.ticket();
+		boolean keepsKey = job.exclusive() && run.hasCalled;
+		if (!(keepsKey && this.detached.contains(ticket)) && begin(ticket)) {
+			Runnable task = keepsKey ? () -> detach(ticket, run) : () -> giveUp(ticket, run);
+			this.setup.threads.startUrgent(() -> end(ticket, task));
 		}
 	}
 
@@ -155,9 +176,25 @@ final class CancelledJobs {
 		return !run.attempts.isEmpty() || (!run.hasCalled && !run.crashes.mayHaveCommitted());
 	}
 
+	/** The run ends the job when its code has returned, or has timed out. */
+	private void detach(Ticket ticket, Journal run) {
+		logger.warn("The cancelled job '{}' has ignored its interrupt, and the next job waits until it returns. To let"
+				+ " them overlap, cancel it again", run.work.label());
+		run.attempts.forEach(Attempt::giveUp);
+		if (run.turn == ticket.turn()) {
+			this.threads.detach(ticket);
+		}
+		this.detached.add(ticket);
+	}
+
 	/** The next turn ends the job, and whatever this thread reports is then ignored. */
 	private void giveUp(Ticket ticket, Journal run) {
-		run.attempts.forEach(Attempt::giveUp);
+		for (Attempt attempt : run.attempts) {
+			logger.warn(
+					"The cancelled job '{}' has ignored its interrupt. Its thread keeps running, but no longer counts",
+					run.work.label());
+			attempt.giveUp();
+		}
 		run.host.tell(new RunCommand.Pause(ticket.id(), run.turn, true, true));
 		this.runs.inProgress.remove(ticket.id(), run);
 		if (run.turn == ticket.turn()) {
@@ -204,8 +241,9 @@ final class CancelledJobs {
 	 * A cancelled job of this worker.
 	 *
 	 * @param withParent whether its parent is being undone
+	 * @param exclusive whether the next job has to wait until its code has returned
 	 */
-	private record Cancelled(Ticket ticket, boolean withParent) {
+	private record Cancelled(Ticket ticket, boolean withParent, boolean exclusive) {
 	}
 
 }

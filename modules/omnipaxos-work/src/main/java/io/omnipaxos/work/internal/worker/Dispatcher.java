@@ -19,8 +19,8 @@ import io.omnipaxos.work.internal.state.WorkerCommand.Limit;
  * <ul>
  * <li>Jobs without limits share {@code concurrency} slots. A free slot goes to the method
  * that runs the fewest jobs.
- * <li>A method that runs no job may always begin one, because the jobs of other methods
- * may take long, or wait for it.
+ * <li>Each of these methods may always run {@code minSlots} jobs, because the jobs of
+ * other methods may take long, or wait for it.
  * <li>A job with {@code atOnce} has that many slots of its own, and one with only
  * {@code perSecond} has {@code concurrency} of its own. So it delays no other method
  * while it waits for its rate, and long jobs can't keep it below that rate.
@@ -42,6 +42,8 @@ final class Dispatcher {
 	private final LongSupplier nanoTime;
 
 	private final int concurrency;
+
+	private final int minSlots;
 
 	private final int threads;
 
@@ -72,11 +74,12 @@ final class Dispatcher {
 	 * Creates a dispatcher.
 	 * @param jobs the limits of the methods that are jobs. All others are workflows
 	 */
-	Dispatcher(int concurrency, int threads, Collection<Limit> jobs, LongSupplier nanoTime) {
+	Dispatcher(int concurrency, int minSlots, int threads, Collection<Limit> jobs, LongSupplier nanoTime) {
 		this.nanoTime = nanoTime;
 		this.slotFreed = nanoTime.getAsLong() - PATIENCE;
 		this.threadFreed = this.slotFreed;
 		this.concurrency = concurrency;
+		this.minSlots = minSlots;
 		this.threads = threads;
 		for (Limit job : jobs) {
 			int own = (job.atOnce() > 0) ? job.atOnce() : (job.perSecond() > 0) ? concurrency : 0;
@@ -119,10 +122,11 @@ final class Dispatcher {
 
 	private boolean hasSlot(String method) {
 		Slots slots = this.jobs.get(method);
-		if (slots == null || slots.ids().isEmpty() || this.draining) {
+		if (slots == null || this.draining) {
 			return true;
 		}
-		return slots.areShared() ? this.takenSlots < this.concurrency : slots.ids().size() < slots.own();
+		int taken = slots.ids().size();
+		return slots.areShared() ? taken < this.minSlots || this.takenSlots < this.concurrency : taken < slots.own();
 	}
 
 	private int load(String method) {
@@ -208,7 +212,7 @@ final class Dispatcher {
 		int own = (slots != null) ? slots.ids().size() : this.queue.taken(method);
 		int free = (this.queue.taken(method) + waiting(method) == 0) ? all
 				: all - (shared ? this.takenSlots : this.takenThreads);
-		int now = Math.max(own + Math.max(free, isNext(method) ? 1 : 0), shared ? 1 : RESERVE);
+		int now = Math.max(own + Math.max(free, isNext(method) ? 1 : 0), shared ? this.minSlots : RESERVE);
 		if (!shared && now > FIRST_ROOM) {
 			int active = (own >= FIRST_ROOM / 2) ? own - blocked.getAsInt() : 0;
 			now = Math.min(now, Math.max(FIRST_ROOM, 2 * Integer.highestOneBit(Math.max(0, active))));

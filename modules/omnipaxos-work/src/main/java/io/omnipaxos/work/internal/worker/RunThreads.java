@@ -58,8 +58,8 @@ public final class RunThreads {
 	/** The runs that go back to the state, until that has them. */
 	private final Set<Ticket> returning = new LinkedHashSet<>();
 
-	/** How many runs of each method wait for other runs, and need no slot meanwhile. */
-	private final Map<String, Integer> following = new HashMap<>();
+	/** How many runs of each method wait for other runs, or are detached. */
+	private final Map<String, Integer> slotless = new HashMap<>();
 
 	/** The methods of which the log has said that their jobs are queued. */
 	private final Set<String> explained = new HashSet<>();
@@ -71,7 +71,7 @@ public final class RunThreads {
 	RunThreads(Runs node, Consumer<Ticket> runner, BiConsumer<Ticket, Throwable> onFailure, Runnable onFinish) {
 		this.node = node;
 		this.setup = node.setup;
-		this.dispatcher = new Dispatcher(this.setup.concurrency, this.setup.threads.atOnce(),
+		this.dispatcher = new Dispatcher(this.setup.concurrency, this.setup.minSlots, this.setup.threads.atOnce(),
 				this.setup.methods.values()
 					.stream()
 					.filter((method) -> method.job() != null)
@@ -117,13 +117,13 @@ public final class RunThreads {
 			enqueue(run);
 		}
 		else {
-			countFollowing(run, 1);
-			before.thenRun(() -> countFollowing(run, -1)).thenRun(() -> enqueue(run)).thenRun(this::dispatch);
+			countSlotless(run, 1);
+			before.thenRun(() -> countSlotless(run, -1)).thenRun(() -> enqueue(run)).thenRun(this::dispatch);
 		}
 	}
 
-	private synchronized void countFollowing(Ticket run, int change) {
-		this.following.merge(run.method(), change, Integer::sum);
+	private synchronized void countSlotless(Ticket run, int change) {
+		this.slotless.merge(run.method(), change, Integer::sum);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -199,6 +199,21 @@ public final class RunThreads {
 		}
 	}
 
+	/** Lets a run that has begun continue without its slot, and without taking room. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void detach(Ticket run) {
+		synchronized (this) {
+			CompletableFuture<Void> over = this.runs.get(run);
+			if (over != null) {
+				this.dispatcher.end(run);
+				countSlotless(run, 1);
+				over.thenRun(() -> countSlotless(run, -1));
+			}
+		}
+		dispatch();
+		this.onFinish.run();
+	}
+
 	/** Ends a run that has begun, even if its thread continues. It may be repeated. */
 	void finish(Ticket run) {
 		synchronized (this) {
@@ -249,7 +264,7 @@ public final class RunThreads {
 					.stream()
 					.filter((run) -> run.isQueued() && run.work.method().equals(method))
 					.count());
-		return new Room(room.now() + this.following.getOrDefault(method, 0), room.prefetched());
+		return new Room(room.now() + this.slotless.getOrDefault(method, 0), room.prefetched());
 	}
 
 	/** Returns how many runs of a method wait for a thread. */

@@ -36,14 +36,14 @@ class DispatcherTests {
 
 	private final List<Ticket> ended = new ArrayList<>();
 
-	private Dispatcher dispatcher = new Dispatcher(8, 200, JOBS, () -> this.now * 1_000_000);
+	private Dispatcher dispatcher = new Dispatcher(8, 1, 200, JOBS, () -> this.now * 1_000_000);
 
 	private long now;
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 8, 500 })
 	void aBacklogGetsAllSlotsHoweverManyMethodsThereAre(int concurrency) {
-		this.dispatcher = new Dispatcher(concurrency, 200, JOBS, () -> this.now * 1_000_000);
+		this.dispatcher = new Dispatcher(concurrency, 1, 200, JOBS, () -> this.now * 1_000_000);
 
 		add("export", 1000, HOUR);
 
@@ -69,6 +69,18 @@ class DispatcherTests {
 
 		assertThat(ended("mail")).isEqualTo(10);
 		assertThat(running("mail")).isOne();
+	}
+
+	@Test
+	void aMethodGetsItsMinimumInAdditionToABacklog() {
+		this.dispatcher = new Dispatcher(8, 3, 200, JOBS, () -> 0);
+		add("export", 100, HOUR);
+		add("mail", 1, HOUR);
+		assertThat(this.dispatcher.room("mail", () -> 0).total()).isEqualTo(3);
+
+		add("mail", 100, HOUR);
+
+		assertThat(List.of(running("export"), running("mail"))).containsExactly(8, 3);
 	}
 
 	@Test
@@ -179,7 +191,7 @@ class DispatcherTests {
 
 	@Test
 	void theRoomForThousandsOfThreadsOnlyGrowsWhileRunsMakeProgress() {
-		this.dispatcher = new Dispatcher(8, 10_000, JOBS, () -> 0);
+		this.dispatcher = new Dispatcher(8, 1, 10_000, JOBS, () -> 0);
 		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(200);
 		add("order", 1024, HOUR);
 		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(2048);

@@ -176,7 +176,7 @@ final class SimulatedWorkers {
 		/** It does nothing before this time. */
 		long frozenUntil;
 
-		private final Dispatcher dispatcher = new Dispatcher(8, 200, JOBS,
+		private final Dispatcher dispatcher = new Dispatcher(8, 1, 200, JOBS,
 				() -> TimeUnit.MILLISECONDS.toNanos(SimulatedWorkers.this.now));
 
 		private final ReportedRooms rooms = new ReportedRooms(Set.of("long", "short", "few", "rated"));
