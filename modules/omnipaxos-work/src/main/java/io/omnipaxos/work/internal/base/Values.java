@@ -220,8 +220,7 @@ public final class Values {
 	 * @param json what {@link #write(Object)} has returned for it
 	 */
 	public String earlierForm(Object value, String json) {
-		return (StoredJson.parse(json).mapper() == Mapper.PLAIN) ? json
-				: new Values(this.own, false).write(value);
+		return (StoredJson.parse(json).mapper() == Mapper.PLAIN) ? json : new Values(this.own, false).write(value);
 	}
 
 	/** Returns the class with which an answer or a message is written and compared. */

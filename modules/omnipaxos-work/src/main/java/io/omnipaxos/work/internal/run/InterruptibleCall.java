@@ -59,6 +59,9 @@ final class InterruptibleCall {
 	/** The step was interrupted, and its result will not be used. */
 	private volatile boolean abandoned;
 
+	/** Its interrupt waits for a statement, so it still needs its share of the pool. */
+	private volatile boolean postponed;
+
 	InterruptibleCall(Journal journal, Branch branch, String name, String key, @Nullable Duration timeout,
 			@Nullable StepTransaction transaction, Runnable release) {
 		this.journal = journal;
@@ -125,29 +128,29 @@ final class InterruptibleCall {
 	}
 
 	/**
-	 * Interrupts a thread as soon as the {@link OrphanedStatements} allow it, and returns
-	 * whether that was at once.
+	 * Interrupts a thread as soon as the {@link OrphanedStatements} allow it.
 	 * @param target has no thread once that does something else
 	 */
-	private synchronized boolean interruptSoon(Supplier<@Nullable Thread> target) {
+	private synchronized void interruptSoon(Supplier<@Nullable Thread> target) {
 		Thread thread = target.get();
 		if (thread == null) {
-			return true;
+			return;
 		}
-		if (this.journal.host.setup().threads.areVirtual() && PlainCommits.isInStatement(thread)
-				&& !this.journal.host.runs().orphans.tryAdd(System.nanoTime())) {
+		this.postponed = this.journal.host.setup().threads.areVirtual() && PlainCommits.isInStatement(thread)
+				&& !this.journal.host.runs().orphans.tryAdd(System.nanoTime());
+		if (this.postponed) {
 			DaemonThread.after(POLL.toMillis(), TimeUnit.MILLISECONDS).execute(() -> interruptSoon(target));
-			return false;
 		}
-		thread.interrupt();
-		return true;
+		else {
+			thread.interrupt();
+		}
 	}
 
 	/**
 	 * Hung jobs would otherwise keep their locks, and all connections from other jobs.
 	 */
 	void abort() {
-		if (this.transaction == null || this.transaction.abort()) {
+		if ((this.transaction != null) ? this.transaction.abort() : !this.postponed) {
 			release();
 		}
 	}
@@ -202,7 +205,8 @@ final class InterruptibleCall {
 		result.whenComplete((json, failure) -> this.journal.host.runs().lingering.remove(this.key, result));
 		this.abandoned = true;
 		boolean committing = this.transaction != null && !this.transaction.abandon();
-		if (!interruptSoon(() -> thread)) {
+		interruptSoon(() -> thread);
+		if (this.postponed) {
 			// The interrupt would have closed the connection of an open transaction.
 			commits.forbid(thread);
 		}
