@@ -225,7 +225,7 @@ public interface DurableWork {
 	 * overlap with the next one. So it only frees its slot of the {@code concurrency},
 	 * and stays running until it returns, times out, or is cancelled again.
 	 * <p>
-	 * If such a job is {@code @Transactional}, its connection is closed, which releases
+	 * If a hung job is {@code @Transactional}, its connection is closed, which releases
 	 * its locks. A transaction that the job has begun in another way may still commit. On
 	 * H2 behind a tracing or routing data source, the connection stays in use until the
 	 * job's thread ends. The child job of a cancelled workflow may ignore its interrupt
