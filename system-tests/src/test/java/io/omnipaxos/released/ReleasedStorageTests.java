@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 import io.omnipaxos.test.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,12 +27,19 @@ import static org.assertj.core.api.Assertions.assertThat;
  * have written them without recompiling. See {@code released/README.md} in the resources.
  */
 @Tag("full")
+@EnabledIf(value = "hasFaketime", disabledReason = "needs faketime")
 class ReleasedStorageTests {
 
 	private static final long PATIENCE_SECONDS = 120;
 
 	/** The sample's {@code application.yml} is on the class path. */
 	private static final String NO_SETTINGS = "-Dspring.config.name=none";
+
+	/**
+	 * The programs start shortly after the newest data were written. Otherwise,
+	 * retentions would expire, and a node would distrust its clock after a year.
+	 */
+	private static final String NOW = "2026-12-31 12:00 UTC";
 
 	@TempDir
 	private Path directory;
@@ -122,6 +131,21 @@ class ReleasedStorageTests {
 			.contains(place + ": jobs, queues and workflows, all as they were");
 	}
 
+	/**
+	 * The data are jobs and queues at both format levels, and a plain log on H2.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "database", "backup", "seven", "raised", "directory", "log" })
+	void whatTheEighthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
+		assertThat(run("released/kept-8.zip", classPath("released/written-8.jar"), "eighth.WrittenEight", place))
+			.anyMatch((line) -> line.startsWith(place + ": ") && line.endsWith(", all as they were"));
+	}
+
+	static boolean hasFaketime() {
+		return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+			.anyMatch((directory) -> Files.isExecutable(Path.of(directory, "faketime")));
+	}
+
 	private List<String> open(String storages, String jar, String program, String... starters) throws Exception {
 		return run(storages, classPath(jar, starters), program, this.directory.toString());
 	}
@@ -130,17 +154,21 @@ class ReleasedStorageTests {
 		unpack(storages);
 		Path output = this.directory.resolve("output");
 
-		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + FreePorts.take(),
-				"-cp", classPath, program, "open", place)
+		ProcessBuilder builder = new ProcessBuilder("faketime", "-m", "--exclude-monotonic", NOW,
+				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+				"-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + FreePorts.take(), "-cp", classPath, program,
+				"open", place)
 			.directory(this.directory.toFile())
 			.redirectErrorStream(true)
-			.redirectOutput(output.toFile())
-			.start();
+			.redirectOutput(output.toFile());
+		// With this workaround of faketime, the timed waits of a JVM return at once.
+		builder.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+		Process process = builder.start();
 		try {
 			assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("it ends").isTrue();
 		}
 		finally {
+			process.descendants().forEach(ProcessHandle::destroyForcibly);
 			process.destroyForcibly();
 		}
 

@@ -10,6 +10,8 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.proxy.ProxyManager;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,8 @@ class ReleasedBucketsTests {
 	@SuppressWarnings("unchecked")
 	void bucketsOfTheFifthReleaseKeepTheirTokens() throws Exception {
 		try (ConfigurableApplicationContext context = start()) {
+			// A single node distrusts its clock once these files are a year old.
+			Replicated.allOn(context.getBean(OmniPaxosNode.class)).forEach((state) -> state.resetTime().join());
 			ProxyManager<String> buckets = context.getBean(ProxyManager.class);
 			for (String place : List.of("snapshot", "log")) {
 				Bucket used = buckets.getProxy(place + "-used", () -> LIMIT);

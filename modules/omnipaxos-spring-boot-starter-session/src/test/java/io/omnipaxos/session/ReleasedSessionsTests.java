@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.state.Replicated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,8 @@ class ReleasedSessionsTests {
 	@Test
 	void sessionsOfTheFifthReleaseContinue() throws Exception {
 		try (ConfigurableApplicationContext context = start()) {
+			// A single node distrusts its clock once these files are a year old.
+			Replicated.allOn(context.getBean(OmniPaxosNode.class)).forEach((state) -> state.resetTime().join());
 			ClusterSessionRepository sessions = Site.patientSessions(context);
 			check(sessions, "snapshot");
 			check(sessions, "log");
