@@ -22,6 +22,9 @@ jobs:
         command: [mvn -B -ntp verify, .ci/run]
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The previous release is built from its commit.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * {@code omnipaxos.mixed.seeds} sets the number of histories.
  */
 @Tag("full")
+@NeedsPreviousRelease
 class MixedReleasesTests {
 
 	@Test

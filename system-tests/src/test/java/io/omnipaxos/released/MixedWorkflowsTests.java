@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each release continues what the other has begun.
  */
 @Tag("full")
+@NeedsPreviousRelease
 class MixedWorkflowsTests {
 
 	private static final Payment APPROVAL = new Payment("x", 5L, Set.of("a", "b", "c"));
@@ -45,18 +46,21 @@ class MixedWorkflowsTests {
 
 	private final Set<String> failsOnce = ConcurrentHashMap.newKeySet();
 
+	/** The steps of the previous release wait for it. */
+	private volatile CompletableFuture<Void> oldService = CompletableFuture.allOf();
+
 	private final PreviousRelease previous;
 
 	@TempDir
 	private Path directory;
 
 	MixedWorkflowsTests() throws IOException {
-		this.previous = new PreviousRelease("(?!released\\.WorkNode\\b)", "core", "log", "node", "objects", "storage",
-				"http", "work");
+		this.previous = new PreviousRelease("(?!released\\.WorkNode\\b)");
 	}
 
 	@AfterEach
 	void stop() throws IOException {
+		this.oldService.complete(null);
 		this.nodes.values().parallelStream().forEach((node) -> node.runWorkflows(false));
 		for (WorkNode node : this.nodes.values()) {
 			node.close();
@@ -105,6 +109,33 @@ class MixedWorkflowsTests {
 		checkEffects();
 	}
 
+	/** At format level 7, the old worker holds all jobs that have no rate. */
+	@Test
+	void aNewWorkerRaisesTheLevelAndSharesTheBacklogOfAnOldOne() throws IOException {
+		this.oldService = new CompletableFuture<>();
+		WorkNode old = start(0, false);
+		start(WorkNode.BYSTANDER, false);
+		WorkNode upgraded = start(2, true);
+		old.runWorkflows(true);
+		List<String> jobs = new ArrayList<>();
+		for (int number = 0; number < 120; number++) {
+			String method = (number % 2 == 0) ? "print" : "bill";
+			String id = method + number;
+			call(() -> old.start(id, method));
+			jobs.add(id);
+		}
+		await(old, "print118", "RUNNING");
+
+		upgraded.runWorkflows(true);
+		patiently().until(() -> this.effects.contains("today print118"));
+		this.oldService.complete(null);
+
+		jobs.forEach((id) -> await(old, id, "DONE"));
+		assertThat(this.effects).anyMatch((effect) -> effect.startsWith("previous"))
+			.map((effect) -> effect.substring(effect.indexOf(' ') + 1))
+			.containsExactlyInAnyOrderElementsOf(jobs);
+	}
+
 	/** Each step has run once, in the release that had its workflow. */
 	private void checkEffects() {
 		List<String> expected = new ArrayList<>(steps("a", "previous", "today"));
@@ -122,6 +153,9 @@ class MixedWorkflowsTests {
 			}
 		}
 		Consumer<String> steps = (step) -> {
+			if (!today) {
+				this.oldService.join();
+			}
 			if (this.failsOnce.remove(step)) {
 				throw new IllegalStateException("Out of stock");
 			}

@@ -13,7 +13,7 @@ import io.omnipaxos.core.storage.Storage;
 final class PreviousCore extends PreviousRelease {
 
 	PreviousCore() throws IOException {
-		super("core\\.(OmniPaxos|LogReader|internal\\.)|released\\.CoreOfARelease", "core");
+		super("core\\.(OmniPaxos|LogReader|internal\\.)|released\\.CoreOfARelease");
 	}
 
 	Core start(ClusterConfig cluster, ServerConfig server, Storage storage) {

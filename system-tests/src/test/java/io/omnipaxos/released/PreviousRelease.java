@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /** Loads some classes from the jars of the previous release, and others as usual. */
-class PreviousRelease extends URLClassLoader {
+public class PreviousRelease extends URLClassLoader {
+
+	static final String VARIABLE = "PREVIOUS_RELEASE";
 
 	private final Pattern own;
 
@@ -17,18 +20,21 @@ class PreviousRelease extends URLClassLoader {
 	 * Creates one that can also load classes of these tests, to use those of the release.
 	 * @param own expression for the names of the classes, after {@code io.omnipaxos.}
 	 */
-	PreviousRelease(String own, String... modules) throws IOException {
-		super(places(modules), PreviousRelease.class.getClassLoader());
+	PreviousRelease(String own) throws IOException {
+		super(places(), PreviousRelease.class.getClassLoader());
 		this.own = Pattern.compile("io\\.omnipaxos\\.(%s).*".formatted(own));
 	}
 
-	private static URL[] places(String... modules) throws IOException {
-		List<URL> places = new ArrayList<>();
-		for (String module : modules) {
-			places.add(Path.of("src/test/released/previous/omnipaxos-%s.jar".formatted(module)).toUri().toURL());
-		}
-		places.add(PreviousRelease.class.getProtectionDomain().getCodeSource().getLocation());
-		return places.toArray(URL[]::new);
+	/** Returns the jar of its sample, whose manifest names its modules and libraries. */
+	public static Path sample() {
+		Path jar = Path.of(Objects.requireNonNull(System.getenv(VARIABLE), VARIABLE));
+		assertThat(jar).as(VARIABLE).isRegularFile();
+		return jar;
+	}
+
+	private static URL[] places() throws IOException {
+		return new URL[] { sample().toUri().toURL(),
+				PreviousRelease.class.getProtectionDomain().getCodeSource().getLocation() };
 	}
 
 	/** Calls the only public constructor of a class, as this loader has it. */

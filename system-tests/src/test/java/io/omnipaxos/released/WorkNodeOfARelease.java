@@ -72,7 +72,10 @@ public final class WorkNodeOfARelease implements WorkNode {
 		if (index != BYSTANDER) {
 			this.runner.add(new Trips());
 			this.runner.add(new Races());
+			this.runner.add(new Jobs(effects));
 		}
+		// Only the previous release stays at this level.
+		this.node.formatLevel(7);
 		this.node.start();
 	}
 
@@ -181,6 +184,20 @@ public final class WorkNodeOfARelease implements WorkNode {
 		void payOrUndo(String id, Steps steps) {
 			steps.attempts(1).onCancel("refund", (key) -> this.effects.accept(id + " refund"));
 			payWhileWaiting(id, steps);
+		}
+
+	}
+
+	record Jobs(Consumer<String> effects) {
+
+		@Durable(name = "print")
+		void print(String id) {
+			this.effects.accept(id);
+		}
+
+		@Durable(name = "bill", perSecond = 20)
+		void bill(String id) {
+			this.effects.accept(id);
 		}
 
 	}

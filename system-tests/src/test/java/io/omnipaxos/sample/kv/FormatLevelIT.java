@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.released.NeedsPreviousRelease;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,9 +26,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("full")
 @EnabledIf("io.omnipaxos.test.internal.DatabaseServer#hasPostgreSql")
+@NeedsPreviousRelease
 class FormatLevelIT {
 
-	private static final String NEWEST = "--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevel.NEWEST);
+	private static final String FIRST = "--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevel.FIRST);
+
+	/** So many mails wait in a backlog while the level rises. */
+	private static final int MAILS = 200;
 
 	/**
 	 * So many orders wait for their answer. They take more than a quarter of the room.
@@ -49,28 +54,27 @@ class FormatLevelIT {
 	}
 
 	@Test
-	void anUpgradedClusterCanBeRolledBackUntilItsLevelIsRaised() throws IOException {
-		SampleNode instance = this.cluster.start(previous());
+	void theLevelRisesNextToThePreviousReleaseWhichCanStillReturn() throws IOException {
+		SampleNode old = this.cluster.start(previous(), FIRST);
 		IntStream.range(0, WAITING).forEach((number) -> this.cluster.start("order", number));
+		this.cluster.operate("pause");
+		IntStream.range(0, MAILS).forEach((number) -> this.cluster.start("mail", number));
+		patiently()
+			.until(() -> this.cluster.database.holds("select from omnipaxos_workflow where line like 'backlog%'"));
 		CompletableFuture<Void> customers = CompletableFuture.runAsync(this::order);
+		awaitLevel(old, 7);
 
-		instance = replace(instance, today());
-		checkLevel(instance, FormatLevel.FIRST, true);
-		assertThat(instance.output()).containsOnlyOnce("Set '" + NEWEST.substring(2));
-
-		SampleNode rolledBack = replace(instance, previous());
-		instance = this.cluster.start(today(), NEWEST);
+		SampleNode upgraded = this.cluster.start(today(), FIRST);
+		awaitLevel(old, 8);
+		assertThat(awaitLevel(upgraded, 8).get("rollbackPossible").booleanValue()).isTrue();
+		assertThat(upgraded.output()).containsOnlyOnce("format-level=7' has no effect");
+		this.cluster.operate("resume");
 		awaitOrders();
-		checkLevel(instance, FormatLevel.FIRST, true);
-		rolledBack.stop(Duration.ofMinutes(1));
-		checkLevel(instance, FormatLevel.NEWEST, false);
-
-		instance = replace(instance, today());
-		checkLevel(instance, FormatLevel.NEWEST, false);
-		SampleNode tooOld = this.cluster.launch(previous(), NEWEST);
-		patiently().ignoreExceptions()
-			.until(() -> tooOld.client().get("actuator/health").body().toString().contains("upgrade-needed"));
+		old.stop(Duration.ofMinutes(1));
 		awaitOrders();
+
+		SampleNode rolledBack = replace(upgraded, previous());
+		awaitLevel(replace(rolledBack, today()), 8);
 
 		this.over = true;
 		customers.join();
@@ -90,12 +94,9 @@ class FormatLevelIT {
 		patiently().until(() -> this.orders.get() > later);
 	}
 
-	private static void checkLevel(SampleNode instance, int level, boolean rollbackPossible) {
-		patiently().untilAsserted(() -> {
-			JsonNode format = instance.client().get("actuator/omnipaxos").ok().body().get("format");
-			assertThat(format.get("level").asInt(0)).isEqualTo(level);
-			assertThat(format.get("rollbackPossible").booleanValue()).isEqualTo(rollbackPossible);
-		});
+	private static JsonNode awaitLevel(SampleNode instance, int level) {
+		return patiently().until(() -> instance.client().get("actuator/omnipaxos").ok().body().get("format"),
+				(format) -> format.get("level").asInt(0) == level);
 	}
 
 	private void order() {
@@ -113,7 +114,10 @@ class FormatLevelIT {
 		patiently().until(() -> this.cluster.database
 			.holds("select from omnipaxos_workflow where state = 'DONE' and id = 'order-' || outcome having count(*) = "
 					+ all));
-		assertThat(this.cluster.started()).doesNotHaveDuplicates().hasSize(all);
+		patiently()
+			.untilAsserted(() -> assertThat(this.cluster.started()).doesNotHaveDuplicates().hasSize(all + MAILS));
+		assertThat(this.cluster.started()).filteredOn((id) -> id.startsWith("mail"))
+			.isEqualTo(IntStream.range(0, MAILS).mapToObj((number) -> "mail-" + number).toList());
 	}
 
 }

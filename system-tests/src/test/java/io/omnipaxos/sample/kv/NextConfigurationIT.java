@@ -3,6 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.util.List;
 
+import io.omnipaxos.released.NeedsPreviousRelease;
 import io.omnipaxos.sample.kv.ChangingCluster.Configuration;
 import io.omnipaxos.sample.kv.KvClient.Answer;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +80,7 @@ class NextConfigurationIT {
 
 	/** Node 3 runs the previous release, and is paused while the configuration ends. */
 	@Test
+	@NeedsPreviousRelease
 	void aNodeThatMissedTheEndLearnsItFromTheNextConfiguration() throws IOException {
 		Configuration next = new Configuration(2, "1,2,3");
 		try (ChangingCluster cluster = new ChangingCluster("missed-end")) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.omnipaxos.sample.faults.RestingApplication;
@@ -79,6 +80,13 @@ final class RestingCluster implements AutoCloseable {
 
 	boolean answer(int number) {
 		return call("answer?number=" + number);
+	}
+
+	/** Pauses or resumes the mails. */
+	void operate(String operation) {
+		patiently().ignoreExceptions()
+			.until(() -> this.client.operate("actuator/omnipaxoswork",
+					Map.of("operation", operation, "method", "mail")), KvClient.Answer::isOk);
 	}
 
 	private boolean call(String path) {

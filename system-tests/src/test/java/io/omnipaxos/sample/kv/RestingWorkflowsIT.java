@@ -3,11 +3,11 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.omnipaxos.released.NeedsPreviousRelease;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("faults")
 @EnabledIf("io.omnipaxos.test.internal.DatabaseServer#hasPostgreSql")
+@NeedsPreviousRelease
 class RestingWorkflowsIT {
 
 	/** So many orders are more than a quarter of the room, at which they would leave. */
@@ -55,7 +56,7 @@ class RestingWorkflowsIT {
 		assertThat(ofPrevious.post("start?method=order&number=0").ok().body().booleanValue()).isFalse();
 		previous.stop(Duration.ofMinutes(1));
 
-		operate("pause");
+		this.cluster.operate("pause");
 		slowDownMoves();
 		CompletableFuture<Void> customers = CompletableFuture.runAsync(this::order);
 		patiently().until(() -> this.database.holds(ROWS + "line like 'backlog%'"));
@@ -69,7 +70,7 @@ class RestingWorkflowsIT {
 		frozen.resume();
 
 		this.database.addStandby(true);
-		operate("resume");
+		this.cluster.operate("resume");
 		awaitMove();
 		this.database.cutOffStandby();
 		this.database.awaitUnconfirmedAppend();
@@ -121,13 +122,6 @@ class RestingWorkflowsIT {
 		assertThat(started).doesNotHaveDuplicates().hasSize(2 * all - EARLY);
 		assertThat(started).filteredOn((id) -> id.startsWith("mail"))
 			.isEqualTo(IntStream.range(EARLY, all).mapToObj("mail-%s"::formatted).toList());
-	}
-
-	private void operate(String operation) {
-		patiently().ignoreExceptions()
-			.until(() -> this.cluster.client()
-				.operate("actuator/omnipaxoswork", Map.of("operation", operation, "method", "mail")),
-					KvClient.Answer::isOk);
 	}
 
 	private void answer(int number) {

@@ -2,8 +2,6 @@ package io.omnipaxos.sample.kv;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import io.omnipaxos.released.PreviousRelease;
 import io.omnipaxos.test.FreePorts;
-import tools.jackson.dataformat.cbor.CBORFactory;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -55,36 +51,14 @@ public final class UnpackedSample {
 		return command;
 	}
 
-	/**
-	 * Returns how to run the previous release of the application with the present
-	 * libraries.
-	 */
+	/** Returns how to run the previous release of the application. */
 	static List<String> previous() {
-		return List.of("-cp", previousClassPath(), KeyValueApplication.class.getName());
+		return List.of("-jar", PreviousRelease.sample().toString());
 	}
 
 	/** Returns how to run another application on the previous release. */
 	static List<String> previous(Path classes, String application) {
-		return List.of("-cp", previousClassPath() + File.pathSeparator + classes, application);
-	}
-
-	private static String previousClassPath() {
-		try (Stream<Path> released = Files.list(Path.of("src/test/released/previous").toAbsolutePath());
-				Stream<Path> libraries = Files.list(DIRECTORY.resolve("lib"))) {
-			return Stream
-				.concat(released, libraries.filter((jar) -> !jar.getFileName().toString().startsWith("omnipaxos-")))
-				.filter((jar) -> jar.toString().endsWith(".jar"))
-				.map(Path::toString)
-				.collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + cborLibrary()));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	/** Only the previous release depends on it. */
-	private static Path cborLibrary() {
-		return Path.of(URI.create(CBORFactory.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+		return List.of("-cp", PreviousRelease.sample() + File.pathSeparator + classes, application);
 	}
 
 	/** Does this once for all processes of the tests. */

@@ -3,6 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.util.List;
 
+import io.omnipaxos.released.NeedsPreviousRelease;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -10,8 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A cluster of the previous release is upgraded node by node while clients use all of its
- * nodes, and reverted. See {@code src/test/released} for that release.
+ * nodes, and reverted.
  */
+@NeedsPreviousRelease
 class UpgradeIT {
 
 	private static final long SEED = 45;
