@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -12,9 +14,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param dataDir Directory of the database files.
  * @param timeout Maximum time that a request waits for the cluster.
+ * @param maxWaitingWrites Writes of this node that may wait for the cluster. Without it,
+ * only the limits of the log apply.
  */
 @ConfigurationProperties("kv")
-public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout) {
+public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout,
+		@Nullable Integer maxWaitingWrites) {
 
 	/**
 	 * Lets a future fail with a {@link java.util.concurrent.TimeoutException} after the

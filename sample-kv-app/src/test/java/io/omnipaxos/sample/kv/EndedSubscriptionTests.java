@@ -2,6 +2,7 @@ package io.omnipaxos.sample.kv;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 import io.omnipaxos.node.EntryCodec;
 import io.omnipaxos.node.EntryType;
@@ -34,11 +35,14 @@ class EndedSubscriptionTests {
 
 		this.client.put(NewerVersion.KEY, "whatever").ok();
 
-		await().untilAsserted(() -> assertThat(this.client.get("actuator/health").status()).isEqualTo(503));
+		for (String component : List.of("keyValue", "omniPaxosListeners", "omniPaxos")) {
+			await().until(() -> this.client.get("actuator/health/" + component).status() == 503);
+		}
 		KvClient.Answer health = this.client.get("actuator/health");
 		assertThat(health.body().at("/components/omniPaxosListeners/status").stringValue()).isEqualTo("DOWN");
 		assertThat(health.body().at("/components/omniPaxosListeners/details/logs/keyValue").toString())
 			.contains("A value must be a JSON string or number");
+		assertThat(health.body().at("/components/keyValue").toString()).contains("DOWN", "error", "entry 1 of log");
 		assertThat(health.body().at("/components/omniPaxos").toString()).contains("DOWN", "upgrade-needed");
 		KvClient.Answer read = this.client.get("kv/a");
 		assertThat(read.status()).isEqualTo(503);

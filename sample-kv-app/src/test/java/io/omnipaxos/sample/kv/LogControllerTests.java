@@ -38,7 +38,7 @@ class LogControllerTests {
 
 	private final MockMvc application = MockMvcBuilders
 		.standaloneSetup(
-				new LogController(this.node.log(this.type), new KeyValueProperties("", Duration.ofSeconds(20))))
+				new LogController(this.node.log(this.type), new KeyValueProperties("", Duration.ofSeconds(20), null)))
 		.setControllerAdvice(new ProblemAdvice(), new OmniPaxosProblemAdvice())
 		.build();
 
