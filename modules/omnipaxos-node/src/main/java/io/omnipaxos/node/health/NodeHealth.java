@@ -14,6 +14,7 @@ import io.omnipaxos.core.Role;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
@@ -283,7 +284,7 @@ public final class NodeHealth {
 		}
 		List<NodeId> missing = this.node.awaitedNodes(log.name());
 		if (!missing.isEmpty() && (reason.code() == HealthCode.NO_QUORUM || reason.code() == HealthCode.NO_LEADER)) {
-			return HealthCode.NEW_CLUSTER.with(text(missing));
+			return withConnections(log, missing, HealthCode.NEW_CLUSTER.with(text(missing)));
 		}
 		if (reason.code() == HealthCode.CONFIGURATION_UNKNOWN) {
 			return reason.and(
@@ -292,23 +293,42 @@ public final class NodeHealth {
 		}
 		if (reason.code() == HealthCode.NO_QUORUM && this.node.isInMemory()
 				&& this.node.logs().stream().anyMatch((any) -> any.indexes().decided() > 0)) {
-			return withWayOut(log,
-					reason.and("Don't restart this node: its logs are in memory, and may be the last copy"));
+			return withWayOut(log, withVotersAway(log, reason)
+				.and("Don't restart this node: its logs are in memory, and may be the last copy"));
 		}
 		return withPeersWithout(log, (reason.code() == HealthCode.NO_QUORUM) ? withVotersAway(log, reason) : reason);
 	}
 
 	private HealthReason withVotersAway(ReplicatedLog<?> log, HealthReason reason) {
-		List<NodeId> away = log.status()
-			.peers()
-			.stream()
-			.filter((peer) -> !peer.connected())
-			.map(PeerStatus::pid)
-			.toList();
-		HealthReason named = away.isEmpty() ? reason : reason
-			.and("It misses the vote of %s: start what has stopped, or fix the network".formatted(text(away)));
+		List<NodeId> away = away(log);
+		HealthReason named = away.isEmpty() ? reason
+				: withConnections(log, away, reason.and("It misses the vote of " + text(away)));
 		return (this.node.abstainsIn(log.name()) && !this.node.isInMemory())
 				? named.and("Its own storage is an older copy, and has no vote. See docs/log/lost-disk.md") : named;
+	}
+
+	private static List<NodeId> away(ReplicatedLog<?> log) {
+		return log.status().peers().stream().filter((peer) -> !peer.connected()).map(PeerStatus::pid).toList();
+	}
+
+	/**
+	 * Only the transport can tell a peer that has stopped from one that refuses this
+	 * node.
+	 */
+	private HealthReason withConnections(ReplicatedLog<?> log, List<NodeId> peers, HealthReason reason) {
+		Map<NodeId, PeerConnection> connections = this.node.transport().connections();
+		List<NodeId> reached = peersWithout(log);
+		HealthReason explained = reason;
+		for (NodeId peer : peers) {
+			PeerConnection connection = connections.get(peer);
+			if (connection != null && !reached.contains(peer)) {
+				String cause = connection.connected()
+						? "accepts messages, but sends none. See 'disconnectedPeers' in its health"
+						: connection.detail().replaceFirst("\\.$", "");
+				explained = explained.and("Node %s: %s".formatted(this.node.nameOf(peer), cause));
+			}
+		}
+		return explained;
 	}
 
 	private HealthReason withWayOut(ReplicatedLog<?> log, HealthReason reason) {

@@ -44,6 +44,7 @@ class NodeHealthTests {
 
 		this.nodes.get(0).start();
 		awaitCode(HealthCode.NEW_CLUSTER);
+		awaitCauseOfTheTransport();
 
 		this.nodes.subList(1, 3).forEach(OmniPaxosNode::start);
 		assertThat(this.nodes.get(0).log(WORDS).append("a")).succeedsWithin(Patience.LIMIT);
@@ -52,7 +53,13 @@ class NodeHealthTests {
 
 		this.nodes.subList(1, 3).forEach((node) -> node.stop(Duration.ZERO));
 		awaitCode(HealthCode.NO_QUORUM);
+		awaitCauseOfTheTransport();
 		assertThat(this.health.isUp()).isFalse();
+	}
+
+	private void awaitCauseOfTheTransport() {
+		await().untilAsserted(() -> assertThat(this.health.reason(this.nodes.get(0).log(WORDS)).text())
+			.contains("Node 2: not reachable. Node 3: not reachable"));
 	}
 
 	private void awaitCode(@Nullable HealthCode expected) {
