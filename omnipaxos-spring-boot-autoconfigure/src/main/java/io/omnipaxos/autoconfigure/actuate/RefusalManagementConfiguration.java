@@ -1,15 +1,8 @@
 package io.omnipaxos.autoconfigure.actuate;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-
 import io.omnipaxos.autoconfigure.internal.EndpointPath;
+import io.omnipaxos.autoconfigure.internal.ReadOnlyFilter;
 import jakarta.servlet.Filter;
-import jakarta.servlet.FilterChain;
-import jakarta.servlet.ServletException;
-import jakarta.servlet.http.HttpFilter;
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -55,7 +48,7 @@ class RefusalManagementConfiguration {
 	@Bean
 	FilterRegistrationBean<Filter> omniPaxosReadOnlyFilter(WebEndpointProperties web,
 			ObjectProvider<PathMapper> mappers, DispatcherServletPath mvc, EndpointAccessResolver access) {
-		FilterRegistrationBean<Filter> registration = register(new ReadOnlyFilter(), web, mappers, mvc);
+		FilterRegistrationBean<Filter> registration = register(new ReadOnlyFilter(ENDPOINT), web, mappers, mvc);
 		registration.setEnabled(access.accessFor(ENDPOINT, Access.READ_ONLY) != Access.UNRESTRICTED);
 		return registration;
 	}
@@ -67,31 +60,6 @@ class RefusalManagementConfiguration {
 		FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(filter);
 		registration.addUrlPatterns(path, path + "/*");
 		return registration;
-	}
-
-	/** Names the setting that permits the operations. */
-	private static final class ReadOnlyFilter extends HttpFilter {
-
-		private static final long serialVersionUID = 1L;
-
-		private static final String REASON = """
-				{"reason":"This node only shows the cluster. To operate it, start it with \
-				'management.endpoint.omnipaxos.access=unrestricted'"}""";
-
-		@Override
-		protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
-				throws IOException, ServletException {
-			boolean writes = request.getMethod().equals("POST") || request.getMethod().equals("DELETE");
-			if (!writes || "omniPaxosConsole".equals(request.getHttpServletMapping().getServletName())) {
-				chain.doFilter(request, response);
-				return;
-			}
-			response.setStatus(HttpServletResponse.SC_METHOD_NOT_ALLOWED);
-			response.setHeader("Allow", "GET");
-			response.setContentType("application/json");
-			response.getOutputStream().write(REASON.getBytes(StandardCharsets.UTF_8));
-		}
-
 	}
 
 }

@@ -17,7 +17,12 @@ public final class EndpointPath {
 	}
 
 	public static String of(WebEndpointProperties web, ObjectProvider<PathMapper> mappers) {
-		String root = PathMapper.getRootPath(mappers.orderedStream().toList(), EndpointId.of("omnipaxos"));
+		return of(EndpointId.of("omnipaxos"), web, mappers);
+	}
+
+	/** Returns the path of any endpoint. */
+	public static String of(EndpointId endpoint, WebEndpointProperties web, ObjectProvider<PathMapper> mappers) {
+		String root = PathMapper.getRootPath(mappers.orderedStream().toList(), endpoint);
 		return web.getBasePath() + (root.equals("/") ? "" : "/" + root);
 	}
 

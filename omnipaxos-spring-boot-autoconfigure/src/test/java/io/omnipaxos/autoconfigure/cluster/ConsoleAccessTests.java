@@ -89,10 +89,12 @@ class ConsoleAccessTests {
 		}
 	}
 
-	@Test
-	void aReadOnlyEndpointNamesTheSettingThatPermitsOperations() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "omnipaxos", "omnipaxoswork" })
+	void aReadOnlyEndpointNamesTheSettingThatPermitsOperations(String id) throws Exception {
 		try (ConfigurableApplicationContext application = run(KeyValueApplication.class,
 				"spring.security.user.name=anna", "spring.security.user.password=secret",
+				"management.endpoints.web.exposure.include=omnipaxos,omnipaxoswork",
 				"management.endpoint.omnipaxos.access=read-only")) {
 			int port = port(application, "local.server.port");
 			String cluster = get(port, CONSOLE + "/cluster", "anna").body();
@@ -101,9 +103,9 @@ class ConsoleAccessTests {
 				.header("Content-Type", "application/json")
 				.header(JsonPath.read(cluster, "$.csrf.name"), JsonPath.read(cluster, "$.csrf.token"));
 
-			assertThat(send(port, ENDPOINT, "anna", request)).returns(405, HttpResponse::statusCode)
+			assertThat(send(port, "/actuator/" + id, "anna", request)).returns(405, HttpResponse::statusCode)
 				.extracting(HttpResponse::body, InstanceOfAssertFactories.STRING)
-				.contains("management.endpoint.omnipaxos.access=unrestricted");
+				.contains("management.endpoint.%s.access=unrestricted".formatted(id));
 			assertThat(get(port, ENDPOINT, "anna").statusCode()).isEqualTo(200);
 		}
 	}
