@@ -29,6 +29,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Bean;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.socket.config.annotation.EnableWebSocketMessageBroker;
 import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
@@ -75,6 +76,15 @@ class EarliestBootTests {
 					.addLimit((limit) -> limit.capacity(2).refillIntervally(2, Duration.ofDays(1)))
 					.build());
 		assertThat(bucket.tryConsumeAsMuchAsPossible()).isEqualTo(2);
+	}
+
+	/** Spring gives such a format a default mapper, which shows hidden fields. */
+	@Test
+	void noStarterAddsAFormatToControllers(@Autowired RequestMappingHandlerAdapter controllers) {
+		assertThat(controllers.getMessageConverters()).flatMap((converter) -> converter.getSupportedMediaTypes())
+			.map(Object::toString)
+			.contains("application/json")
+			.noneMatch((type) -> type.matches(".*(cbor|smile|yaml|protobuf).*"));
 	}
 
 	@SpringBootConfiguration
