@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.Map;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.support.internal.text.Urls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +22,20 @@ public record NodeAddresses(Map<NodeId, URI> named, @Nullable String pattern) {
 		named = Map.copyOf(named);
 		if (pattern != null && !pattern.contains(PID)) {
 			throw new IllegalArgumentException(
-					"All nodes would have the address %s. Add {pid} to it".formatted(pattern));
+					"All nodes would have the address %s. Add {pid} to it".formatted(Urls.withoutLogin(pattern)));
 		}
 	}
 
-	/** Returns the address of a node, or {@code null} if none is configured. */
+	/**
+	 * Returns the address of a node without user and password, or {@code null} if none is
+	 * configured.
+	 */
 	public @Nullable URI of(NodeId node) {
 		URI address = this.named.get(node);
-		return (address == null && this.pattern != null)
-				? URI.create(this.pattern.replace(PID, Long.toString(node.value()))) : address;
+		if (address == null && this.pattern != null) {
+			address = URI.create(this.pattern.replace(PID, Long.toString(node.value())));
+		}
+		return (address != null) ? URI.create(Urls.withoutLogin(address.toString())) : null;
 	}
 
 }

@@ -84,7 +84,7 @@ class WaitingSubscriptionTests {
 		assertThat(this.node.log(OLD).subscriptions()).singleElement().satisfies((status) -> {
 			assertThat(status.name()).contains("WaitingSubscriptionTests");
 			assertThat(status.condition()).isEqualTo(Condition.WAITING);
-			assertThat(status.reason()).contains("entry 1 of log orders", "RETURNED", "Old");
+			assertThat(status.reason()).contains("entry 1 of log orders", "'status'", "Old");
 			assertThat(status.position()).isEqualTo(1);
 			assertThat(status.behind()).isEqualTo(2);
 			assertThat(status.since()).isNotNull();

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.cache.CallEvictions.Eviction;
 import io.omnipaxos.cache.Misses.Miss;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -308,7 +309,7 @@ final class ClusterCache extends AbstractValueAdaptingCache {
 	/** Reports a use that the start can't see, and that differs from a local cache. */
 	void warnOnce(String use) {
 		if (this.warnings.add(use)) {
-			logger.warn("Cache {} {}", this.name, use);
+			logger.warn("Cache {} {}", LogLines.escape(this.name), LogLines.escape(use));
 		}
 	}
 

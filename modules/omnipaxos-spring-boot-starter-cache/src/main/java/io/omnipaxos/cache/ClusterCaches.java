@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -155,7 +156,8 @@ final class ClusterCaches {
 			all().forEach((cache) -> cache.values().sweep());
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Values that other instances have evicted were not freed. This is tried again", ex);
+			logger.warn("Values that other instances have evicted were not freed. This is tried again",
+					LogLines.escape(ex));
 		}
 	}
 

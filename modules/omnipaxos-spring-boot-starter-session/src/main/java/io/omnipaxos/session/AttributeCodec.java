@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +79,7 @@ final class AttributeCodec {
 	private static String explain(Throwable cause) {
 		return (cause instanceof NotSerializableException)
 				? cause.getMessage() + " must implement Serializable, or the field that refers to it must be transient"
-				: cause.toString();
+				: describe(cause);
 	}
 
 	/**
@@ -147,14 +148,17 @@ final class AttributeCodec {
 		}
 	}
 
-	/** Only messages about classes are logged, because others may quote the value. */
-	private void report(String message, String name, Throwable failure) {
-		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+	/** Only messages about classes are shown, because others may quote the value. */
+	private static String describe(Throwable cause) {
 		boolean aboutClass = cause instanceof ObjectStreamException || cause instanceof ClassNotFoundException
 				|| cause instanceof LinkageError;
-		String reason = aboutClass ? cause.toString() : cause.getClass().getName();
+		return aboutClass ? cause.toString() : cause.getClass().getName();
+	}
+
+	private void report(String message, String name, Throwable failure) {
+		String reason = describe(NestedExceptionUtils.getMostSpecificCause(failure));
 		if (this.reported.size() < 100 && this.reported.add(reason)) {
-			logger.warn(message, name, reason);
+			logger.warn(message, LogLines.escape(name), reason);
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.MemberChange;
+import io.omnipaxos.support.internal.text.Urls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,7 @@ final class MemberChangeText {
 			URI address = URI.create(typed.strip());
 			if (address.getHost() != null
 					&& ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))) {
-				return address.toString();
+				return Urls.withoutLogin(address.toString());
 			}
 		}
 		catch (IllegalArgumentException ex) {
@@ -84,7 +85,7 @@ final class MemberChangeText {
 		}
 		throw new IllegalArgumentException(
 				"The address of node %s must be that of its web server, such as http://kv-%s:8080, and not \"%s\""
-					.formatted(node.value(), node.value(), typed));
+					.formatted(node.value(), node.value(), Urls.withoutLogin(typed)));
 	}
 
 }

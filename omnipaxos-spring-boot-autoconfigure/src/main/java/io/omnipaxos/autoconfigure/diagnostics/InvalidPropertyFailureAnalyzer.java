@@ -1,5 +1,6 @@
 package io.omnipaxos.autoconfigure.diagnostics;
 
+import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -22,7 +23,8 @@ class InvalidPropertyFailureAnalyzer extends AbstractFailureAnalyzer<InvalidConf
 			return null;
 		}
 		Object value = cause.getValue();
-		String description = (value != null) ? "The property '%s' can't be '%s'.".formatted(cause.getName(), value)
+		String description = (value != null)
+				? "The property '%s' can't be '%s'.".formatted(cause.getName(), Passwords.hideIn(value.toString()))
 				: "The property '%s' is not set.".formatted(cause.getName());
 		return new FailureAnalysis(description, "It %s.".formatted(cause.getReason()), cause);
 	}

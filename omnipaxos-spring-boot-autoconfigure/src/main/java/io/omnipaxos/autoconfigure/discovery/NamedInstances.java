@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.omnipaxos.http.Discovery;
+import io.omnipaxos.support.internal.text.Urls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +49,7 @@ final class NamedInstances implements Discovery {
 	 * @param founders how many instances found a cluster at least
 	 */
 	static NamedInstances of(String setting, StreamPlace place, int founders) {
-		String text = setting.replaceFirst("\\s*,\\s*$", "");
+		String text = Urls.withoutLogin(setting).replaceFirst("\\s*,\\s*$", "");
 		if (text.startsWith("service:")) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.discovery", text,
 					"needs a registry of Spring Cloud, such as that of spring-cloud-starter-consul-discovery");

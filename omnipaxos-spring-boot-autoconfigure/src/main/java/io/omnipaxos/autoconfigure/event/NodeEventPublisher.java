@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import io.omnipaxos.core.Notice;
 import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.state.Divergence;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;
@@ -91,7 +92,7 @@ final class NodeEventPublisher implements NodeListener, Consumer<Divergence>, Di
 			this.publisher.publishEvent(event);
 		}
 		catch (RuntimeException ex) {
-			logger.error("A listener of {} has failed", event, ex);
+			logger.error("A listener of {} has failed", event, LogLines.escape(ex));
 		}
 	}
 

@@ -20,7 +20,10 @@ import io.omnipaxos.node.state.AnswerUnknownException;
 import io.omnipaxos.node.state.RequestIdReusedException;
 import io.omnipaxos.node.state.StateStatus.Condition;
 import io.omnipaxos.node.state.StateUnavailableException;
+import io.omnipaxos.support.internal.text.LogLines;
 import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -46,6 +49,8 @@ import org.springframework.web.context.request.async.AsyncRequestTimeoutExceptio
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 public class OmniPaxosProblemAdvice {
+
+	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosProblemAdvice.class);
 
 	private static final String NOT_WRITTEN = "not-written";
 
@@ -114,8 +119,7 @@ public class OmniPaxosProblemAdvice {
 		if (method == HttpMethod.GET) {
 			throw ex;
 		}
-		return unavailable(RequestCode.TIMED_OUT, UNKNOWN, 2,
-				new OutcomeUnknownException("The request was not answered in time, and may still be executed"), method);
+		return unavailable(RequestCode.TIMED_OUT, UNKNOWN, 2, ex, method);
 	}
 
 	/**
@@ -177,13 +181,34 @@ public class OmniPaxosProblemAdvice {
 	}
 
 	private static ProblemDetail problem(Enum<?> reason, String outcome, RuntimeException ex, HttpMethod method) {
-		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, ex.getMessage());
+		if (logger.isDebugEnabled()) {
+			logger.debug("A request is answered with '{}'", reason, LogLines.escape(ex));
+		}
+		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, detail(reason));
 		problem.setProperty("code", code(reason, ex).toString());
 		problem.setProperty("reason", reason.toString());
 		if (method != HttpMethod.GET) {
 			problem.setProperty("outcome", outcome);
 		}
 		return problem;
+	}
+
+	/**
+	 * The exception's message is for operators, and may quote the data of other users.
+	 */
+	private static String detail(Enum<?> reason) {
+		if (reason instanceof RequestCode request) {
+			return switch (request) {
+				case OVERLOADED -> "This node is overloaded. Try again later";
+				case SEALED -> "The log is sealed on this node. Try another node";
+				case STOPPED -> "The log is not running on this node. Try another node";
+				case NOT_APPLYING -> "This node does not apply its log at the moment. Try another node";
+				case ANSWER_UNKNOWN -> "The command was applied, but its result is no longer known";
+				case TIMED_OUT -> "The request was not answered in time, and may still be executed";
+			};
+		}
+		return (reason == HealthCode.NO_QUORUM) ? "This node can't reach a majority of the nodes, or its database"
+				: "This node takes no writes at the moment. Its health has the reason";
 	}
 
 	/** Returns the code that health reports, if it is more specific than the reason. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.StepTracing;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -33,8 +34,8 @@ record MdcSteps(List<String> keys) implements StepTracing {
 			Callable<T> call) throws Exception {
 		Map<String, String> before = Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of());
 		try {
-			this.keys
-				.forEach((key) -> Optional.ofNullable(trace.get(PREFIX + key)).ifPresent((one) -> MDC.put(key, one)));
+			this.keys.forEach((key) -> Optional.ofNullable(trace.get(PREFIX + key))
+				.ifPresent((one) -> MDC.put(key, LogLines.escape(one))));
 			MDC.put("workId", ForeignText.of(id));
 			MDC.put("workMethod", method);
 			return call.call();

@@ -183,6 +183,15 @@ class OmniPaxosProblemAdviceTests {
 		}
 	}
 
+	@Test
+	void aClientDoesNotGetTheMessageOfTheException() {
+		SubscriptionEndedException failed = new SubscriptionEndedException("s3cret", new IllegalStateException());
+
+		assertThat(this.advice.notApplying(failed, HttpMethod.GET).getBody().toString())
+			.contains("does not apply its log")
+			.doesNotContain("s3cret");
+	}
+
 	@EnableAutoConfiguration
 	@RestController
 	static class Words {

@@ -24,6 +24,7 @@ import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.StateEntry.Comparison;
 import io.omnipaxos.node.state.StateEntry.Holding;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -316,7 +317,7 @@ final class Comparisons {
 			this.listener.accept(divergence);
 		}
 		catch (RuntimeException ex) {
-			logger.error("A listener of {} has failed", divergence, ex);
+			logger.error("A listener of {} has failed", divergence, LogLines.escape(ex));
 		}
 	}
 

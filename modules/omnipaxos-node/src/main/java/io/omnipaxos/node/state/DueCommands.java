@@ -15,6 +15,7 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.Origin;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -306,13 +307,14 @@ final class DueCommands {
 			logger.warn(
 					"State {}: the command '{}', for which no caller waits, threw an exception, and is not"
 							+ " applied again: {}",
-					this.log.name(), command, thrown.exception().toString(), thrown.exception());
+					this.log.name(), command, LogLines.escape(thrown.exception().toString()),
+					LogLines.escape(thrown.exception()));
 			this.listeners.forEach((listener) -> {
 				try {
 					listener.accept(new LaterFailure(this.log.name(), command, thrown.exception()));
 				}
 				catch (RuntimeException ex) {
-					logger.error("A listener of {} has failed", this.log, ex);
+					logger.error("A listener of {} has failed", this.log, LogLines.escape(ex));
 				}
 			});
 		}

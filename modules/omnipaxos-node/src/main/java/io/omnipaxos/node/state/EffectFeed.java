@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.node.internal.follow.StateFollower;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -117,7 +118,7 @@ final class EffectFeed<S, E> implements StateFollower<byte[]> {
 		if (!others.isEmpty()) {
 			logger.warn("The effect {} does not accept the events {} on this node, and they stay open until a node"
 					+ " accepts them. If no release needs them any more, accept them in the method,"
-					+ " and ignore them", this.name, others);
+					+ " and ignore them", LogLines.escape(this.name), others);
 		}
 	}
 

@@ -10,6 +10,7 @@ import io.omnipaxos.node.internal.follow.LogSubscription;
 import io.omnipaxos.node.internal.inspect.EffectBacklogs;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Pause;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +78,7 @@ record LiveEffects<S>(LiveState<S> state, CommandTypes<S> types, DefaultReplicat
 		if (known) {
 			this.log.append(StateEntryCodec.encode(new Pause(effect, paused))).whenComplete((where, refusal) -> {
 				if (refusal != null) {
-					logger.warn("The effect {} is {} on this node only. Try again", effect,
+					logger.warn("The effect {} is {} on this node only. Try again", LogLines.escape(effect),
 							paused ? "paused" : "resumed", refusal);
 				}
 			});

@@ -32,6 +32,7 @@ import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.Pause;
 import io.omnipaxos.node.state.StateEntry.Submission;
 import io.omnipaxos.node.state.StateStatus.Condition;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -351,7 +352,8 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 	/** The state can't be trusted any more, and is rebuilt from the log. */
 	private void recover(String reason, Throwable cause) {
 		Duration rest = this.pause.next();
-		logger.error("Log {}: {}. This node rebuilds the state after {}", this.log.name(), reason, rest, cause);
+		logger.error("Log {}: {}. This node rebuilds the state after {}", this.log.name(), reason, rest,
+				LogLines.escape(cause));
 		this.trouble = new Trouble(Condition.RECOVERING,
 				"The state is being rebuilt, after %s at index %s".formatted(cause, this.machine.next()), cause);
 		DaemonThread.after(rest.toMillis(), TimeUnit.MILLISECONDS).execute(this::startAnew);

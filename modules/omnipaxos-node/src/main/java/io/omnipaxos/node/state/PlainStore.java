@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.node.state.internal.LargeMaps;
+import io.omnipaxos.objects.internal.json.JsonFailures;
 import io.omnipaxos.objects.internal.shape.GradualWrite;
 import io.omnipaxos.objects.internal.shape.PlainObjects;
 import tools.jackson.core.JacksonException;
@@ -90,7 +91,7 @@ final class PlainStore<S> implements StateStore<S> {
 			return this.objects.read(json, dropped);
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("Not the snapshot of a state: " + ex.getMessage(), ex);
+			throw JsonFailures.unreadable("the snapshot of a state", ex);
 		}
 	}
 

@@ -21,6 +21,7 @@ import io.omnipaxos.node.internal.log.Pieces;
 import io.omnipaxos.node.state.StateEntryCodec.UnknownToThisVersionException;
 import io.omnipaxos.node.state.internal.FewEvents;
 import io.omnipaxos.node.state.internal.LargeMaps;
+import io.omnipaxos.objects.internal.json.JsonFailures;
 import io.omnipaxos.objects.internal.shape.GradualWrite;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -237,7 +238,7 @@ final class StateImage<S> {
 			}
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("Not the snapshot of a state: " + ex.getMessage(), ex);
+			throw JsonFailures.unreadable("the snapshot of a state", ex);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("The state can't be restored", ex);

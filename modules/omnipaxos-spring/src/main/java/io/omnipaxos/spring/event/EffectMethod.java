@@ -12,6 +12,7 @@ import io.omnipaxos.node.state.EventEffect;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.LeaderRole;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,8 +132,8 @@ final class EffectMethod implements EventEffect<Object, Object>, LeaderRole.List
 	public boolean givesUp(Event<Object> event, int attempts, Throwable reason) {
 		boolean last = this.settings.skip() && attempts >= this.settings.attempts();
 		if (last) {
-			logger.error("The effect {} skips {}, with the key {}, after {} attempts", this.settings.name(),
-					event.value(), event.key(), attempts, reason);
+			logger.error("The effect {} skips a {}, with the key {}, after {} attempts", this.settings.name(),
+					event.value().getClass().getSimpleName(), event.key(), attempts, LogLines.escape(reason));
 		}
 		return last;
 	}

@@ -6,6 +6,7 @@ import io.omnipaxos.node.AttemptsExhaustedException;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -339,7 +340,7 @@ final class Projector {
 
 	private void skip(Position from, Position to, List<? extends Event<?>> events, RuntimeException reason) {
 		logger.error("The projection {} skips {} after {} attempts: see omnipaxos_skipped_event", this.settings.name(),
-				events.stream().map(Event::key).toList(), this.attempts, reason);
+				events.stream().map(Event::key).toList(), this.attempts, LogLines.escape(reason));
 		try {
 			move(from, to, () -> events.forEach((event) -> this.positions.skip(from.key(), event,
 					StoredText.of(event.value()), StoredText.of(reason))));

@@ -15,6 +15,7 @@ import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.internal.ClusterCalls;
 import io.omnipaxos.spring.internal.LockNames;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -254,7 +255,8 @@ final class OwnedLock implements DistributedLock {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException | CancellationException ex) {
-			logger.warn("The lock {} was released, but the cluster does not know yet: {}", this.name, ex.toString());
+			logger.warn("The lock {} was released, but the cluster does not know yet: {}", LogLines.escape(this.name),
+					ex.toString());
 		}
 	}
 

@@ -15,6 +15,7 @@ import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
 import io.omnipaxos.node.lock.internal.LockLoop.Tenure;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,7 +139,7 @@ public final class LeaderRole {
 		}
 		// The role does not depend on its listeners.
 		catch (Throwable ex) {
-			logger.error("A listener of the role {} threw an exception", this.name, ex);
+			logger.error("A listener of the role {} threw an exception", this.name, LogLines.escape(ex));
 		}
 	}
 

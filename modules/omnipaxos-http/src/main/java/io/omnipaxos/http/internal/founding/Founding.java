@@ -30,6 +30,7 @@ import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Urls;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
@@ -241,7 +242,7 @@ public final class Founding {
 		Optional<URI> own = Optional.empty();
 		try {
 			own = this.discovery.ownAddress();
-			this.found = this.discovery.addresses().stream().map(URI::toString).toList();
+			this.found = this.discovery.addresses().stream().map(URI::toString).map(Urls::withoutLogin).toList();
 			this.obstacles.note(this.discovery.toString(), null);
 		}
 		catch (IOException | RuntimeException ex) {

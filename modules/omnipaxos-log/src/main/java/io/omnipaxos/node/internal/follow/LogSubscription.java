@@ -33,6 +33,7 @@ import io.omnipaxos.node.internal.log.DecidedTap;
 import io.omnipaxos.node.internal.log.PatientLog;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.WaiterBudget;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.Interruptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -184,7 +185,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		else {
 			logger.error("{}: the listener failed at index {}, and receives no more entries", this.thread.getName(),
-					this.position, cause);
+					this.position, LogLines.escape(cause));
 		}
 	}
 
@@ -439,7 +440,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 			logger.warn(
 					"{}: the listener {} is {} entries behind, and at most {} are kept for it. It will receive"
 							+ " a snapshot instead of compacted entries",
-					this.thread.getName(), name(), decided - this.position, limit);
+					this.thread.getName(), LogLines.escape(name()), decided - this.position, limit);
 		}
 		this.tooFarBehind = !within;
 		return within;

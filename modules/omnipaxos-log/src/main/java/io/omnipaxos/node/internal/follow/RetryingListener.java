@@ -16,9 +16,12 @@ import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.objects.internal.json.JsonFailures;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /**
  * Passes entries to a listener, one after the other. Waits if an entry can't be read or
@@ -125,13 +128,18 @@ final class RetryingListener<T> {
 			}
 			catch (RuntimeException ex) {
 				if (this.waiting == null) {
+					// A codec of the application may use Jackson, too.
+					RuntimeException cause = (ex instanceof JacksonException json)
+							? JsonFailures.unreadable("an entry", json) : ex;
 					String reason = "entry %s of log %s can't be read by this version of the application: %s"
-						.formatted(position, this.log, ex.getMessage());
-					logger.error("Listeners wait, because {}. If a newer version has written it, upgrade this node."
-							+ " If its type has changed, make it read the previous form", reason);
+						.formatted(position, this.log, cause.getMessage());
+					logger.error(
+							"Listeners wait, because {}. If a newer version has written it, upgrade this node."
+									+ " If its type has changed, make it read the previous form",
+							LogLines.escape(reason));
 					this.waiting = new HoldUp(Condition.WAITING, reason, Instant.now());
 					this.unreadable = true;
-					this.feed.holdUp(new EntryUnreadableException("The subscription waits, because " + reason, ex),
+					this.feed.holdUp(new EntryUnreadableException("The subscription waits, because " + reason, cause),
 							position);
 				}
 				this.feed.pause(pause, position);
@@ -213,13 +221,15 @@ final class RetryingListener<T> {
 		Instant since = (before != null) ? before.since() : Instant.now();
 		String reason = "the listener threw an exception at index %s: %s".formatted(position, cause);
 		if (pause == null) {
-			logger.error("Log {}: the listener {} threw an exception at index {} in its last attempt, and"
-					+ " receives no more entries until it is resumed", this.log, this.name, position, cause);
+			logger.error(
+					"Log {}: the listener {} threw an exception at index {} in its last attempt, and"
+							+ " receives no more entries until it is resumed",
+					this.log, LogLines.escape(this.name), position, LogLines.escape(cause));
 			this.paused = new HoldUp(Condition.FAILED, reason, since);
 		}
 		else {
 			logger.warn("Log {}: the listener {} threw an exception at index {}. It is called again after {}", this.log,
-					this.name, position, pause, cause);
+					LogLines.escape(this.name), position, pause, LogLines.escape(cause));
 			this.waiting = new HoldUp(Condition.WAITING, reason, since);
 		}
 	}
@@ -260,7 +270,7 @@ final class RetryingListener<T> {
 			this.unreadable = false;
 			this.waiting = null;
 			this.feed.goOn();
-			logger.info("Log {}: the listener {} continues", this.log, this.name);
+			logger.info("Log {}: the listener {} continues", this.log, LogLines.escape(this.name));
 		}
 	}
 

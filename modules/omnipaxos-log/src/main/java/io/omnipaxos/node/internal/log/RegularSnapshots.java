@@ -17,6 +17,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -241,7 +242,7 @@ public final class RegularSnapshots {
 					? failure.getCause() : failure;
 			this.failure = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
 			logger.warn("Log {}: the snapshot has failed. It is tried again after {} more entries at the latest",
-					this.log, interval(), failure);
+					this.log, interval(), LogLines.escape(failure));
 		}
 	}
 

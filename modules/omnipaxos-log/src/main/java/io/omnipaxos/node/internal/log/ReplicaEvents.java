@@ -18,6 +18,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -230,7 +231,7 @@ public final class ReplicaEvents {
 			// Also catches errors: the system may be unable to start a thread for a
 			// listener.
 			catch (Throwable ex) {
-				logger.error("Log {}: {} threw an exception", this.log, listener, ex);
+				logger.error("Log {}: {} threw an exception", this.log, listener, LogLines.escape(ex));
 			}
 		}
 	}

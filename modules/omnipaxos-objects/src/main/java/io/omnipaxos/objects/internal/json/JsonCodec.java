@@ -4,12 +4,14 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import io.omnipaxos.objects.internal.shape.RedactedException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -200,8 +202,10 @@ public final class JsonCodec<T> {
 			return writing.writeValueAsBytes(value);
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("Can't write this %s as JSON: %s".formatted(name(), ex.getMessage()),
-					ex);
+			throw new IllegalArgumentException(
+					"Can't write this %s as JSON: %s%s".formatted(name(), JsonFailures.place(ex),
+							ex.getOriginalMessage()),
+					Objects.requireNonNullElse(ex.getCause(), RedactedException.of(ex)));
 		}
 	}
 
@@ -264,7 +268,7 @@ public final class JsonCodec<T> {
 					read(settings.apply(reading), (from > 0) ? Arrays.copyOfRange(bytes, from, bytes.length) : bytes));
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException("Not a %s: %s".formatted(name(), ex.getMessage()), ex);
+			throw JsonFailures.unreadable("a " + name(), ex);
 		}
 	}
 

@@ -10,6 +10,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
@@ -78,11 +79,22 @@ final class RenameGuard extends DelegatingDeserializer {
 		Set<String> unknown = new LinkedHashSet<>(present);
 		unknown.removeAll(this.components.others());
 		if (!unknown.isEmpty()) {
-			ctxt.reportInputMismatch(this,
-					"it has %s, which %s does not know, and lacks %s. If that is the same under another name, say so"
-							+ " with @JsonAlias; if it was removed, with @JsonIgnoreProperties",
-					unknown, handledType().getSimpleName(), absent);
+			throw new RenamedException(ctxt.getParser(),
+					("it has %s, which %s does not know, and lacks %s. If that is the same under another name, say so"
+							+ " with @JsonAlias; if it was removed, with @JsonIgnoreProperties")
+						.formatted(unknown, handledType().getSimpleName(), absent));
 		}
+	}
+
+	/** Its message only names components, so it can be shown. */
+	static final class RenamedException extends MismatchedInputException {
+
+		private static final long serialVersionUID = 1L;
+
+		RenamedException(JsonParser parser, String message) {
+			super(parser, message);
+		}
+
 	}
 
 }

@@ -132,7 +132,8 @@ record Constructing(Constructor<?> constructor, List<String> parameters, @Nullab
 				// wrong.
 				throw error;
 			}
-			throw new ShapeException(refusal(held, ex.getTargetException()), ex.getTargetException());
+			throw new ShapeException(refusal(held, RedactedException.describe(ex.getTargetException())),
+					RedactedException.of(ex.getTargetException()));
 		}
 		catch (ReflectiveOperationException | IllegalArgumentException ex) {
 			throw new ShapeException("Can't create a %s: %s"
@@ -140,7 +141,7 @@ record Constructing(Constructor<?> constructor, List<String> parameters, @Nullab
 		}
 	}
 
-	private String refusal(Map<String, @Nullable Object> held, Throwable why) {
+	private String refusal(Map<String, @Nullable Object> held, String why) {
 		String type = this.constructor.getDeclaringClass().getSimpleName();
 		List<String> added = new ArrayList<>(this.parameters);
 		added.removeAll(held.keySet());

@@ -237,7 +237,12 @@ final class ObjectShape extends Shape {
 			in.json().nextToken();
 			Part part = this.parts.get(name);
 			if (part != null) {
-				held.put(name, in.read(part.shape(), part.existing(object)));
+				try {
+					held.put(name, in.read(part.shape(), part.existing(object)));
+				}
+				catch (ShapeException ex) {
+					throw ex.in(this.type.getSimpleName() + "." + name);
+				}
 			}
 			else {
 				unknown.add(name);

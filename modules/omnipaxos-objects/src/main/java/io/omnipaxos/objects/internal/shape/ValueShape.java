@@ -166,10 +166,9 @@ final class ValueShape extends Shape {
 		Function<String, Object> constant = (text) -> {
 			Object found = constants.get(text);
 			if (found == null) {
-				throw new IllegalArgumentException(
-						("Unknown constant %s. If a newer version has added it, upgrade this node. If it was removed,"
-								+ " restore it")
-							.formatted(text));
+				throw new ShapeException(
+						"Unknown constant. If a newer version has added it, upgrade this node. If it was removed,"
+								+ " restore it");
 			}
 			return found;
 		};
@@ -205,7 +204,7 @@ final class ValueShape extends Shape {
 			return value;
 		}
 		catch (RuntimeException ex) {
-			throw new ShapeException("Not a %s: %s".formatted(this.type.getSimpleName(), ex.getMessage()), ex);
+			throw unreadable(ex);
 		}
 	}
 
@@ -219,8 +218,13 @@ final class ValueShape extends Shape {
 			return this.parser.apply(value);
 		}
 		catch (RuntimeException ex) {
-			throw new ShapeException("Not a %s: %s".formatted(this.type.getSimpleName(), ex.getMessage()), ex);
+			throw unreadable(ex);
 		}
+	}
+
+	private ShapeException unreadable(RuntimeException failure) {
+		Throwable cause = RedactedException.of(failure);
+		return new ShapeException("Not a %s: %s".formatted(this.type.getSimpleName(), cause.getMessage()), cause);
 	}
 
 	@Override

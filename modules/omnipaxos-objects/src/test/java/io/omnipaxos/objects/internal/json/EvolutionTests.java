@@ -101,7 +101,7 @@ class EvolutionTests {
 	@Test
 	void aConstantThatIsNotKnownIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> read(Mute.class, new Spoken(SpokenWord.PERHAPS)))
-			.withMessageContaining("PERHAPS");
+			.withMessageContaining("no constant of");
 	}
 
 	/**

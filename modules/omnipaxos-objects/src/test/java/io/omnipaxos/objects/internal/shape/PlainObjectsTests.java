@@ -294,7 +294,7 @@ class PlainObjectsTests {
 	@Test
 	void saysWhatToDoAboutAConstantThatIsNotThere() {
 		assertThatExceptionOfType(ShapeException.class).isThrownBy(() -> read("{\"days\":[\"SOMEDAY\"]}", Shop.class))
-			.withMessage("Not a DayOfWeek: Unknown constant SOMEDAY. If a newer version has added it, upgrade this"
+			.withMessage("Shop.days: Not a DayOfWeek: Unknown constant. If a newer version has added it, upgrade this"
 					+ " node. If it was removed, restore it");
 	}
 

@@ -309,7 +309,7 @@ public final class Values {
 		// Jackson takes a number for the position of a constant.
 		if (value instanceof Enum<?> && stored.scalar().matches("\\d+")
 				&& !StoredJson.parse(codecs.write(type, value, false)).scalar().equals(stored.scalar())) {
-			throw new IllegalArgumentException("Not a %s: %s".formatted(type.getTypeName(), stored.json()));
+			throw new IllegalArgumentException("Not a %s: the value is a number".formatted(type.getTypeName()));
 		}
 		return value;
 	}

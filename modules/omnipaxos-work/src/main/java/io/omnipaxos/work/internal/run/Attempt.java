@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.RetryAfterException;
 import io.omnipaxos.work.StepCall;
 import io.omnipaxos.work.StepFailedException;
@@ -341,7 +342,7 @@ public final class Attempt {
 			}
 			String json = this.transaction.awaitOutcome(this.branch).orElseThrow(() -> ex).json();
 			logger.warn("The step '{}' of the workflow '{}' has committed, so it is done despite this exception",
-					ForeignText.of(this.name), this.journal.work.label(), ex);
+					ForeignText.of(this.name), this.journal.work.label(), LogLines.escape(ex));
 			return json;
 		}
 		finally {
@@ -399,7 +400,7 @@ public final class Attempt {
 			logger
 				.atLevel(last ? Level.WARN
 						: this.journal.host.runs().retryWarnings.next(this.journal.work.method(), System.nanoTime()))
-				.setCause(isNew(failure) ? thrown : null)
+				.setCause(isNew(failure) ? LogLines.escape(thrown) : null)
 				.log("The step '{}' of the workflow '{}' failed, attempt {}: {}", ForeignText.of(this.name),
 						this.journal.work.label(), attempt, ForeignText.of(failure.reason()));
 		}

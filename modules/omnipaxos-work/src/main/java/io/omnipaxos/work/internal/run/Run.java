@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Names;
@@ -69,7 +70,7 @@ public final class Run {
 			// Too much is to be stored, or an exception can't be written to the log.
 			this.host.tell(new End(this.work.id(), this.journal.turn, true, State.FAILED, outcome(Failure.of(ex))));
 			count(Outcome.FAILED);
-			logger.warn("The workflow '{}' failed", this.work.label(), ex);
+			logger.warn("The workflow '{}' failed", this.work.label(), LogLines.escape(ex));
 		}
 		finally {
 			this.journal.branchThreads.shutdown();
@@ -132,7 +133,7 @@ public final class Run {
 	private Next failed(Branch main, Throwable thrown) {
 		Failure failure = Failure.of(thrown);
 		if (!this.journal.isCancelling() && this.journal.method.isUndoneBy(failure)) {
-			logger.warn("The workflow '{}' failed, and is undone", this.work.label(), thrown);
+			logger.warn("The workflow '{}' failed, and is undone", this.work.label(), LogLines.escape(thrown));
 			IncidentReporter.send(this.journal, thrown);
 			return cancel(failure);
 		}
@@ -143,7 +144,7 @@ public final class Run {
 		IncidentReporter.send(this.journal, thrown);
 		Next next = fail(outcome(failure), failedSteps());
 		if (next != Next.CANCEL) {
-			logger.warn("The workflow '{}' failed", this.work.label(), thrown);
+			logger.warn("The workflow '{}' failed", this.work.label(), LogLines.escape(thrown));
 		}
 		return next;
 	}
@@ -170,7 +171,8 @@ public final class Run {
 		if (!reported && !this.journal.isCancelling()) {
 			IncidentReporter.send(this.journal, thrown);
 			this.journal.store(main, Names.FAILED_BRANCH, Step.failedBranch(failure.reason()));
-			logger.warn("A branch of the workflow '{}' failed. The other branches continue", this.work.label(), thrown);
+			logger.warn("A branch of the workflow '{}' failed. The other branches continue", this.work.label(),
+					LogLines.escape(thrown));
 		}
 	}
 
