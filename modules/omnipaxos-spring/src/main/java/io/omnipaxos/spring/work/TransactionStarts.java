@@ -179,6 +179,9 @@ final class TransactionStarts implements TransactionSynchronization {
 				Objects.requireNonNull(this.outbox.tables()).removeStartsHere(batch.keys());
 			}
 		}
+		// A bulk takes longer, and its ids and keys must leave the heap as the table
+		// fills.
+		this.batches.clear();
 	}
 
 	private void end() {

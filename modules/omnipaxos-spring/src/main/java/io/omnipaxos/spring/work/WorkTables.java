@@ -204,7 +204,8 @@ final class WorkTables {
 	 * MySQL's sends a batch row by row. Other servers may not take so many rows at once.
 	 */
 	private int insertStarts(List<Object[]> rows) {
-		String insert = "INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content) VALUES ";
+		String insert = "INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
+				+ " VALUES ";
 		String row = "(?, ?, ?, ?, ?)";
 		return switch (this.transactions.server()) {
 			case POSTGRESQL, MYSQL ->
@@ -322,10 +323,18 @@ final class WorkTables {
 			.formatted(listOf("?", keys.size()));
 		Map<String, String> found = new HashMap<>();
 		return this.transactions.run((status) -> {
+			preferIndexFor(keys);
 			this.jdbc.query(select, (RowCallbackHandler) (row) -> found.put(row.getString(1), row.getString(2)),
 					keys.toArray());
 			return found;
 		});
+	}
+
+	/** PostgreSQL would scan a table of some thousand rows for each page. */
+	private void preferIndexFor(List<String> keys) {
+		if (keys.size() >= PAGE && this.transactions.isPostgreSql()) {
+			this.jdbc.execute("SET LOCAL enable_seqscan = off");
+		}
 	}
 
 	/** Tables that have MySQL's default collation would ignore the case of a name. */
@@ -335,7 +344,10 @@ final class WorkTables {
 
 	void removeStarts(List<String> keys) {
 		if (!keys.isEmpty()) {
-			this.transactions.run((status) -> deleteStarts(keys));
+			this.transactions.run((status) -> {
+				preferIndexFor(keys);
+				return deleteStarts(keys);
+			});
 		}
 	}
 

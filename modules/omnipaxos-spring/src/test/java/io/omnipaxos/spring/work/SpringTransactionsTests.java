@@ -286,7 +286,11 @@ class SpringTransactionsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aBulkThatExceedsTheHeapIsRefusedBeforeItsFirstRow() {
+		Room room = Room.of(this.node.log(WorkRunner.log()));
+		room.limit(4 * Runtime.getRuntime().maxMemory());
+		room.measured("other", Runtime.getRuntime().maxMemory());
 		traceWith(100_000);
 
 		this.transactions.executeWithoutResult((status) -> {
@@ -471,6 +475,7 @@ class SpringTransactionsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void theRelayScansTheTableNeitherForEachPageNorWhileTheHeapIsFull() {
 		WorkTables tables = spy(WorkTables.of(this.manager, "shop", false));
 		tables.require();

@@ -82,11 +82,10 @@ public final class StartBudget {
 	private void check(long bytes, boolean inTransaction, long ofOthers) {
 		long left = Math.max(0, this.usable - this.room.used() - ofOthers);
 		if (!areFew(bytes) && (inTransaction ? WHILE_PASSED : 1) * bytes > left) {
-			throw new WorkRefusedException(
-					("This call starts nothing, because the starts of one %1$s need more than the %2$s"
-							+ " that are left of the heap. Divide them among several %1$ss, pass less in their arguments and"
-							+ " the MDC, or give the instance a larger heap")
-						.formatted(inTransaction ? "transaction" : "call", Room.text(left)));
+			String message = "This call starts nothing, because the starts of one %1$s need more than the %2$s that"
+					+ " are left of the heap. Divide them among several %1$ss, pass less in their arguments and the"
+					+ " MDC, or give the instance a larger heap";
+			throw new WorkRefusedException(message.formatted(inTransaction ? "transaction" : "call", Room.text(left)));
 		}
 	}
 
