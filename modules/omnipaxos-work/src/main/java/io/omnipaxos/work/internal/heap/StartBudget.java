@@ -1,7 +1,6 @@
 package io.omnipaxos.work.internal.heap;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,7 +37,7 @@ public final class StartBudget {
 	private final long usable;
 
 	/** The bytes of each transaction, by the future that releases them. */
-	private final Map<CompletableFuture<?>, Long> reserved = new HashMap<>();
+	private final IdentityHashMap<CompletableFuture<?>, Long> reserved = new IdentityHashMap<>();
 
 	private long total;
 
