@@ -182,7 +182,6 @@ final class InterruptibleCall {
 	}
 
 	/** Uses another thread, because a step may ignore the interrupt. */
-	@SuppressWarnings("FutureReturnValueIgnored")
 	private @Nullable String callWithin(Duration timeout, Callable<@Nullable String> step) throws Throwable {
 		CompletableFuture<@Nullable String> result = new CompletableFuture<>();
 		Branch own = new Branch(null, null);
@@ -201,9 +200,7 @@ final class InterruptibleCall {
 		}
 		TimeoutException late = new TimeoutException("The step has not ended within " + timeout);
 		late.setStackTrace(thread.getStackTrace());
-		this.journal.host.runs().lingering.put(this.key, result);
-		result.whenComplete((json, failure) -> this.journal.host.runs().lingering.remove(this.key, result));
-		this.abandoned = true;
+		linger(result);
 		boolean committing = this.transaction != null && !this.transaction.abandon();
 		interruptSoon(() -> thread);
 		if (this.postponed) {
@@ -222,6 +219,14 @@ final class InterruptibleCall {
 		}
 		this.branch.checkRace();
 		throw this.journal.isCancelling() ? this.branch.leave(Why.CANCELLED, "the workflow was cancelled") : late;
+	}
+
+	/** The next attempt on this node waits for the code of this one. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void linger(CompletableFuture<?> result) {
+		this.journal.host.runs().lingering.put(this.key, result);
+		result.whenComplete((json, failure) -> this.journal.host.runs().lingering.remove(this.key, result));
+		this.abandoned = true;
 	}
 
 	private void awaitInterrupted(CompletableFuture<?> result, Duration rest) {
