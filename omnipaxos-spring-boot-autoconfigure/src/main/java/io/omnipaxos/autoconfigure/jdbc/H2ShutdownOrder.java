@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 
+import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,7 +13,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.util.ClassUtils;
 
 /**
  * Runs the shutdown hook of H2 after the application has stopped. The JVM runs all hooks
@@ -26,18 +26,12 @@ final class H2ShutdownOrder implements ApplicationListener<ContextRefreshedEvent
 
 	private static final Logger logger = LoggerFactory.getLogger(H2ShutdownOrder.class);
 
-	private static final String HOOK = "org.h2.engine.OnExitDatabaseCloser";
-
 	/** H2 has registered its hook by now, as the node has opened the database. */
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		ClassLoader loader = event.getApplicationContext().getClassLoader();
-		if (!ClassUtils.isPresent(HOOK, loader)) {
-			return;
-		}
 		try {
-			if (isClosedAtExit(event.getApplicationContext())
-					&& valueOf(ClassUtils.forName(HOOK, loader), "INSTANCE") instanceof Thread hook
+			Thread hook = EmbeddedH2.shutdownHook(event.getApplicationContext().getClassLoader());
+			if (hook != null && isClosedAtExit(event.getApplicationContext())
 					&& Runtime.getRuntime().removeShutdownHook(hook)) {
 				SpringApplication.getShutdownHandlers().add(hook);
 			}
@@ -56,17 +50,13 @@ final class H2ShutdownOrder implements ApplicationListener<ContextRefreshedEvent
 	 * Spring Boot has no API for this either.
 	 */
 	private static boolean isClosedAtExit(ApplicationContext context) throws ReflectiveOperationException {
-		Object hook = valueOf(SpringApplication.class, "shutdownHook");
+		Field field = SpringApplication.class.getDeclaredField("shutdownHook");
+		field.setAccessible(true);
+		Object hook = field.get(null);
 		Method registered = hook.getClass()
 			.getDeclaredMethod("isApplicationContextRegistered", ConfigurableApplicationContext.class);
 		registered.setAccessible(true);
 		return context instanceof ConfigurableApplicationContext && (boolean) registered.invoke(hook, context);
-	}
-
-	private static Object valueOf(Class<?> type, String constant) throws ReflectiveOperationException {
-		Field field = type.getDeclaredField(constant);
-		field.setAccessible(true);
-		return field.get(null);
 	}
 
 }

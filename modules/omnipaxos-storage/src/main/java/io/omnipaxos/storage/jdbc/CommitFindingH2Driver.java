@@ -8,13 +8,15 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 
+import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.h2.Driver;
 import org.h2.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * H2's driver, which adds two settings to the URL of databases in files: the
- * {@link H2CommitFinder}, and {@code WRITE_DELAY=0}. {@link H2Recovery} configures
+ * {@link H2CommitFinder}, and {@code WRITE_DELAY=0}. It also protects the file from power
+ * cuts and interrupts, from the first connection on. {@link H2Recovery} configures
  * connection pools to use it.
  * <p>
  * H2 forgets a {@code SET WRITE_DELAY 0} when it opens the file again. Until the next
@@ -51,6 +53,19 @@ public final class CommitFindingH2Driver extends Driver {
 		if (H2Recovery.fileOf(url) == null) {
 			return super.connect(url, info);
 		}
+		Connection connection = connectWithSettings(url, info);
+		try {
+			EmbeddedH2.protect(connection);
+			return connection;
+		}
+		catch (SQLException | RuntimeException ex) {
+			try (connection) {
+				throw ex;
+			}
+		}
+	}
+
+	private Connection connectWithSettings(String url, @Nullable Properties info) throws SQLException {
 		Properties more = (info != null) ? (Properties) info.clone() : new Properties();
 		String typed = url.toUpperCase(Locale.ROOT);
 		SETTINGS.forEach((name, value) -> {

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.support.internal.threads.CalmThreads;
 
 /**
  * Provides connections, and retries operations while a database is temporarily
@@ -171,14 +171,13 @@ final class Database {
 	void close(Runnable last) {
 		endPatience();
 		if (this.closed.compareAndSet(false, true)) {
-			try {
-				undisturbed(() -> {
+			if (this.dialect.isHarmedByInterrupts()) {
+				this.calm.callInAnyCase(() -> {
 					last.run();
 					return this;
 				});
 			}
-			// No thread is available, and this work can't be done later.
-			catch (StorageUnavailableException ex) {
+			else {
 				last.run();
 			}
 			this.calm.close();

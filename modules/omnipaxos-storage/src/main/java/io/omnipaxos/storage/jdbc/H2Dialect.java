@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
+import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ final class H2Dialect implements Dialect {
 
 	private static final Pattern IN_MEMORY = Pattern.compile("jdbc:h2:(.*/)?mem:.*");
 
-	static final String SYNC = "checkpoint sync";
+	private static final String SYNC = "checkpoint sync";
 
 	private static final int ADMIN_RIGHTS_REQUIRED = 90040;
 
@@ -44,11 +45,6 @@ final class H2Dialect implements Dialect {
 	private final @Nullable Path file;
 
 	private final ReentrantLock writing = new ReentrantLock();
-
-	/** Guarded by the lock for writes, like the next field. */
-	private long syncs;
-
-	private boolean reclaims = true;
 
 	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file) {
 		this.file = file;
@@ -66,6 +62,7 @@ final class H2Dialect implements Dialect {
 					+ " may be lost. Add ;DATABASE_EVENT_LISTENER='{}' to the URL of the data source, and restart the"
 					+ " node", url, H2CommitFinder.class.getName());
 		}
+		EmbeddedH2.protect(connection);
 		try {
 			execute(connection, SYNC);
 			Path file = H2Recovery.fileOf(url);
@@ -93,6 +90,8 @@ final class H2Dialect implements Dialect {
 
 	/**
 	 * H2 uses channels, which Java closes when a thread that uses them is interrupted.
+	 * {@link EmbeddedH2} can't prevent that while H2 opens a file, or in an unknown
+	 * version.
 	 */
 	@Override
 	public boolean isHarmedByInterrupts() {
@@ -109,9 +108,10 @@ final class H2Dialect implements Dialect {
 		return this.inMemory;
 	}
 
-	/** The setting applies to the whole database, until H2 opens it again. */
+	/** This applies to the whole database, until H2 opens it again. */
 	@Override
 	public List<String> makeDurable(Connection connection) throws SQLException {
+		EmbeddedH2.protect(connection);
 		if (this.weakness == null) {
 			writing(() -> {
 				execute(connection, "set write_delay 0");
@@ -125,24 +125,10 @@ final class H2Dialect implements Dialect {
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
 			writing(() -> {
-				sync(connection);
+				execute(connection, SYNC);
 				return connection;
 			});
 		}
-	}
-
-	private void sync(Connection connection) throws SQLException {
-		if (this.reclaims) {
-			try {
-				H2Space.syncAndReclaim(connection, ++this.syncs);
-				return;
-			}
-			catch (LinkageError ex) {
-				this.reclaims = false;
-				logger.warn("The file of this version of H2 can't be kept small: {}", ex.toString());
-			}
-		}
-		execute(connection, SYNC);
 	}
 
 	@Override

@@ -18,6 +18,8 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.support.internal.h2.H2File;
+import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.Driver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +34,9 @@ import org.slf4j.LoggerFactory;
  * the following ones, although they are on the disk. So this class searches for the
  * latest commit and writes it into the header, as earlier versions of H2 did.
  * <p>
- * H2 may open a file several times in one process: it closes the database when a writing
- * thread is interrupted, and opens it again for the next connection.
- * {@link H2CommitFinder} repeats the search each time, if it is configured in H2.
+ * H2 may open a file several times in one process: it closes the database when a write
+ * fails, and opens it again for the next connection. {@link H2CommitFinder} repeats the
+ * search each time, if it is configured in H2.
  */
 public final class H2Recovery {
 

@@ -19,6 +19,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
+import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ public final class JdbcNodeData implements NodeData {
 	 * @param dataSource data source of the database
 	 */
 	public static Optional<NodeIdentity> ownerOfLogs(DataSource dataSource) {
-		H2Recovery.findLastCommitsOnce(dataSource);
+		H2Recovery.findLastCommitsOnly(dataSource);
 		return CalmThreads.callHere(() -> ask(dataSource));
 	}
 

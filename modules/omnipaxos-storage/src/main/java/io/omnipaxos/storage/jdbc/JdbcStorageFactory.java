@@ -15,6 +15,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageIdentityException;
 import io.omnipaxos.storage.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * that of the caller's transaction.
  * <p>
  * <b>On H2, this class sets {@code WRITE_DELAY} to 0</b> for the whole database, so that
- * every commit is written immediately. A database that can't guarantee durable commits is
- * used with a warning. If anything else connects to an H2 database first, call
+ * every commit is written immediately. In an embedded database, every commit also syncs
+ * once, so that no power cut damages the file. A database that can't guarantee durable
+ * commits is used with a warning. If anything else connects to an H2 database first, call
  * {@link H2Recovery#findLastCommits(DataSource)} before that. Thread-safe.
  * <p>
  * A lock in the database keeps a second process with the same node ID out. That fails if

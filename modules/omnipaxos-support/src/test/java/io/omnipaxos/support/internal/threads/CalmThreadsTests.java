@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.jdbc;
+package io.omnipaxos.support.internal.threads;
 
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import org.junit.jupiter.api.Test;
@@ -27,6 +27,15 @@ class CalmThreadsTests {
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> this.threads.call(() -> {
 			throw own;
 		})).isSameAs(own);
+	}
+
+	@Test
+	void workThatCannotWaitRunsInTheCallerWithoutItsInterrupt() {
+		this.exhausted = true;
+		Thread.currentThread().interrupt();
+
+		assertThat(this.threads.callInAnyCase(() -> Thread.currentThread().isInterrupted())).isFalse();
+		assertThat(Thread.interrupted()).isTrue();
 	}
 
 	private Thread thread(Runnable task) {

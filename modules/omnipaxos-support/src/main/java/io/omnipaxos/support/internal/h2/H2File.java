@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.jdbc;
+package io.omnipaxos.support.internal.h2;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,13 +24,26 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A power cut can leave any part of the chunks that were not synced. H2 accepts a chunk
  * if it finds the header and the footer, although blocks between them may be missing.
+ * That concerns the chunks that no {@link OrderedChannel} has written: those of other
+ * programs and earlier releases, and those that H2 writes while it opens the file.
  * <p>
  * H2's own recovery mode does not help: if commits were lost before, it takes the lost
  * ones for the latest.
  */
-final class H2File {
+public final class H2File {
 
-	private static final int BLOCK = 4096;
+	static final int BLOCK = 4096;
+
+	static final int CHUNK_FOOTER = 128;
+
+	/** The field of the header that marks a clean shutdown. */
+	static final String CLEAN = "clean";
+
+	/**
+	 * Our field of the header, with the last version that an {@link OrderedChannel} has
+	 * named. H2 keeps it, and ignores it.
+	 */
+	static final String ORDERED = "ordered";
 
 	private static final int HEADER_BLOCKS = 2;
 
@@ -38,8 +51,6 @@ final class H2File {
 
 	/** Maximum size of a chunk's header, which ends with its first line. */
 	private static final int CHUNK_HEADER = 1024;
-
-	private static final int CHUNK_FOOTER = 128;
 
 	private static final byte[] CHUNK_BEGINS = "chunk:".getBytes(StandardCharsets.ISO_8859_1);
 
@@ -53,7 +64,7 @@ final class H2File {
 
 	private final FileChannel channel;
 
-	H2File(FileChannel channel) {
+	public H2File(FileChannel channel) {
 		this.channel = channel;
 	}
 
@@ -62,11 +73,13 @@ final class H2File {
 	 * properly.
 	 * @return number of the latest commit, or -1 if the header was not changed
 	 */
-	long nameLatestChunk() throws IOException {
+	public long nameLatestChunk() throws IOException {
 		Map<String, String> header = header();
-		if (header == null || header.containsKey("clean")) {
+		if (header == null || header.containsKey(CLEAN)) {
 			return -1;
 		}
+		// H2 is about to reuse space, as if the last commit were on the disk.
+		this.channel.force(true);
 		List<Chunk> chunks = chunks();
 		discardTorn(chunks);
 		Chunk latest = chunks.stream().max(Chunk.BY_TIME).orElse(null);
@@ -80,7 +93,8 @@ final class H2File {
 			header.put("version", Long.toHexString(latest.version()));
 			write(header);
 		}
-		if (Chunk.BY_TIME.compare(chunks.get(chunks.size() - 1), latest) < 0) {
+		boolean mayLackOthers = latest.version() > number(header, ORDERED) + 1;
+		if (mayLackOthers && Chunk.BY_TIME.compare(chunks.get(chunks.size() - 1), latest) < 0) {
 			copyToEnd(latest);
 		}
 		return named ? -1 : latest.version();
@@ -148,8 +162,12 @@ final class H2File {
 			.stream()
 			.map((field) -> field.getKey() + ':' + field.getValue())
 			.collect(Collectors.joining(","));
-		byte[] bytes = (text + CHECKSUM + checksum(text) + '\n').getBytes(StandardCharsets.ISO_8859_1);
+		byte[] bytes = withChecksum(text);
 		write(ByteBuffer.allocate(HEADER_BLOCKS * BLOCK).put(0, bytes).put(BLOCK, bytes), 0);
+	}
+
+	static byte[] withChecksum(String header) {
+		return (header + CHECKSUM + checksum(header) + '\n').getBytes(StandardCharsets.ISO_8859_1);
 	}
 
 	private void write(ByteBuffer bytes, long at) throws IOException {

@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.jdbc;
+package io.omnipaxos.support.internal.threads;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -9,18 +9,16 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
-import io.omnipaxos.support.internal.threads.DaemonThread;
-import io.omnipaxos.support.internal.threads.Pools;
 
 /**
  * Runs database operations on threads that are never interrupted, for callers that may
  * be. The threads exist as long as they are needed. Thread-safe.
  */
-final class CalmThreads implements AutoCloseable {
+public final class CalmThreads implements AutoCloseable {
 
 	private final ExecutorService threads;
 
-	CalmThreads() {
+	public CalmThreads() {
 		this(DaemonThread.named("omnipaxos-calm"));
 	}
 
@@ -34,9 +32,27 @@ final class CalmThreads implements AutoCloseable {
 	 * @throws StorageUnavailableException if the system can't start a thread at the
 	 * moment
 	 */
-	<T> T call(Supplier<T> work) {
+	public <T> T call(Supplier<T> work) {
+		return resultOf(start(work));
+	}
+
+	/**
+	 * Same as above, but without another thread, it {@linkplain #callHere uses this one}.
+	 */
+	public <T> T callInAnyCase(Supplier<T> work) {
+		CompletableFuture<T> started;
 		try {
-			return CompletableFuture.supplyAsync(work, this.threads).join();
+			started = start(work);
+		}
+		catch (StorageException ex) {
+			return callHere(work);
+		}
+		return resultOf(started);
+	}
+
+	private static <T> T resultOf(CompletableFuture<T> started) {
+		try {
+			return started.join();
 		}
 		catch (CompletionException ex) {
 			if (ex.getCause() instanceof RuntimeException failure) {
@@ -47,7 +63,12 @@ final class CalmThreads implements AutoCloseable {
 			}
 			throw ex;
 		}
-		// Exceptions of the work itself are wrapped in another one.
+	}
+
+	private <T> CompletableFuture<T> start(Supplier<T> work) {
+		try {
+			return CompletableFuture.supplyAsync(work, this.threads);
+		}
 		catch (OutOfMemoryError ex) {
 			throw new StorageUnavailableException(
 					"The database can't be used just now, as no thread can be started: " + ex.getMessage(), ex);
@@ -62,7 +83,7 @@ final class CalmThreads implements AutoCloseable {
 	 * is for the first use of a data source: its wrappers may then request beans, and
 	 * another thread would wait for the lock of the thread that creates them.
 	 */
-	static <T> T callHere(Supplier<T> work) {
+	public static <T> T callHere(Supplier<T> work) {
 		boolean interrupted = Thread.interrupted();
 		try {
 			return work.get();

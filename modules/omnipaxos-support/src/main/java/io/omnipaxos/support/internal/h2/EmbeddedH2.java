@@ -1,0 +1,82 @@
+package io.omnipaxos.support.internal.h2;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Protects the file of an H2 database in this process from power cuts and interrupts, and
+ * keeps it small. This class can be loaded with any version of H2. Thread-safe.
+ */
+public final class EmbeddedH2 {
+
+	private static final Logger logger = LoggerFactory.getLogger(EmbeddedH2.class);
+
+	private static final AtomicBoolean warned = new AtomicBoolean();
+
+	private EmbeddedH2() {
+	}
+
+	/**
+	 * Protects a database until H2 closes it. Does nothing for a server, a database in
+	 * memory, or one that is protected already. If this version of H2 lacks the means, it
+	 * warns once, and leaves the database as it is.
+	 */
+	public static void protect(Connection connection) throws SQLException {
+		try {
+			H2Store store = H2Store.of(connection);
+			if (store != null) {
+				store.protect();
+			}
+		}
+		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			warn(connection, ex);
+		}
+	}
+
+	/**
+	 * Returns whether a database is known to be an unencrypted file that this process
+	 * writes.
+	 */
+	public static boolean isPlainFile(Connection connection) throws SQLException {
+		try {
+			H2Store store = H2Store.of(connection);
+			return store != null && !store.isEncrypted();
+		}
+		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			warn(connection, ex);
+			return false;
+		}
+	}
+
+	private static void warn(Connection connection, Throwable cause) throws SQLException {
+		if (warned.compareAndSet(false, true)) {
+			logger.warn(
+					"OmniPaxos can't protect the file of H2 {}. A power cut may damage the file, an interrupt may"
+							+ " close it, and it may grow large. Use the version of H2 that Spring Boot manages ({})",
+					connection.getMetaData().getDriverVersion(), cause.toString());
+		}
+	}
+
+	/**
+	 * Returns the hook with which H2 closes its databases, or {@code null} without H2.
+	 */
+	public static @Nullable Thread shutdownHook(@Nullable ClassLoader loader) throws ReflectiveOperationException {
+		try {
+			Field hook = Class.forName("org.h2.engine.OnExitDatabaseCloser", false, loader)
+				.getDeclaredField("INSTANCE");
+			hook.setAccessible(true);
+			return (hook.get(null) instanceof Thread thread) ? thread : null;
+		}
+		catch (ClassNotFoundException ex) {
+			return null;
+		}
+	}
+
+}

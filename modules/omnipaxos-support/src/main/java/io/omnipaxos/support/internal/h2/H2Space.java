@@ -1,0 +1,100 @@
+package io.omnipaxos.support.internal.h2;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import org.h2.engine.Database;
+import org.h2.engine.SessionLocal;
+import org.h2.mvstore.FileStore;
+import org.h2.mvstore.MVStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the file of a database small, whoever commits.
+ * <p>
+ * H2 writes each commit as a chunk of all changed pages. It does not know when a chunk
+ * has reached the disk, so it keeps each one for its retention time, 45 seconds. With an
+ * {@link OrderedChannel}, we do know, and free obsolete chunks much sooner.
+ * <p>
+ * A single page that is still in use keeps its whole chunk. Without a write delay, H2 has
+ * no thread that moves such pages together, so that is done here, too.
+ */
+final class H2Space {
+
+	private static final Logger logger = LoggerFactory.getLogger(H2Space.class);
+
+	private static final int BYTES_PER_ROUND = 256 << 10;
+
+	private static final int ROUNDS_PER_COMPACTION = 8;
+
+	/** Pages are moved while less than this part of all chunks is in use. */
+	private static final int FILL_PERCENT = 50;
+
+	private static final int MOVED_BYTES = 1 << 20;
+
+	private final Database database;
+
+	private final MVStore store;
+
+	private final AtomicLong written = new AtomicLong();
+
+	/** Guarded by the lock of the store. */
+	private long rounds;
+
+	H2Space(Database database) {
+		this.database = database;
+		this.store = database.getStore().getMvStore();
+	}
+
+	/** Counts a commit. H2 is in the middle of it, so a round needs another thread. */
+	void committed(int bytes) {
+		long before = this.written.getAndAdd(bytes);
+		if (before < BYTES_PER_ROUND && before + bytes >= BYTES_PER_ROUND) {
+			DaemonThread.run(this::reclaim);
+		}
+	}
+
+	private void reclaim() {
+		try {
+			this.store.executeFilestoreOperation(() -> {
+				this.written.set(0);
+				if (isAllowed()) {
+					round();
+				}
+			});
+		}
+		catch (RuntimeException ex) {
+			logger.debug("H2 has closed {}, which its next statement reports", this.database.getName(), ex);
+		}
+	}
+
+	/**
+	 * Returns {@code false} during H2's own backup, and if the user has set a write
+	 * delay, a longer retention time, or that no space is reused. A lazy query registers
+	 * no version, so only the retention time keeps its rows.
+	 */
+	private boolean isAllowed() {
+		FileStore<?> file = this.store.getFileStore();
+		return file.isSpaceReused() && file.getAutoCommitDelay() == 0
+				&& file.getRetentionTime() <= file.getDefaultRetentionTime()
+				&& Arrays.stream(this.database.getSessions(false)).noneMatch(SessionLocal::isLazyQueryExecution);
+	}
+
+	/** No commit can run meanwhile, so none sees the changed setting. */
+	private void round() {
+		int retention = this.store.getRetentionTime();
+		this.store.setRetentionTime(0);
+		try {
+			this.store.getFileStore().dropUnusedChunks();
+			if (++this.rounds % ROUNDS_PER_COMPACTION == 0) {
+				this.store.compact(FILL_PERCENT, MOVED_BYTES);
+			}
+		}
+		finally {
+			this.store.setRetentionTime(retention);
+		}
+	}
+
+}
