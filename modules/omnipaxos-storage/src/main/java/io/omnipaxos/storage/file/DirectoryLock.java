@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.storage.internal.disk.CalmIo;
+import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
  * Locks a directory for one owner. A file lock excludes other processes, and a system

@@ -20,6 +20,7 @@ import io.omnipaxos.storage.format.EntryBlock;
 import io.omnipaxos.storage.format.EntryGatherer;
 import io.omnipaxos.storage.format.LogHeader;
 import io.omnipaxos.storage.format.WritePlan;
+import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

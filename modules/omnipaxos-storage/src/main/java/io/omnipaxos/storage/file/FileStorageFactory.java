@@ -25,6 +25,7 @@ import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.DirectoryProblem;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.disk.CalmIo;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.Damage;
+import io.omnipaxos.storage.internal.disk.CalmIo;
 
 /**
  * Reads a file in pieces of increasing size, so that short reads are cheap and long ones

@@ -1,7 +1,6 @@
 package io.omnipaxos.storage.file;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
@@ -13,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 import org.slf4j.Logger;

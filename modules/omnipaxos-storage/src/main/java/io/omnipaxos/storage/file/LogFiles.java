@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.Damage;
 import io.omnipaxos.storage.format.DiskSpace;
+import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
  * The files of a log.

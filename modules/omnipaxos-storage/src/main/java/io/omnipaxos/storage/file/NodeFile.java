@@ -13,6 +13,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
+import io.omnipaxos.storage.internal.disk.Disk;
+
 /**
  * Writes records through a buffer; longer ones in several parts. For one thread.
  */

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.omnipaxos.storage.file.RecordFormat.Kind;
+import io.omnipaxos.storage.internal.disk.CalmIo;
+import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

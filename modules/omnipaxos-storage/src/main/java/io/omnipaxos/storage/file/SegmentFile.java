@@ -11,6 +11,8 @@ import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.Damage;
+import io.omnipaxos.storage.internal.disk.CalmIo;
+import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
  * The file of a segment, whose header identifies the owner.

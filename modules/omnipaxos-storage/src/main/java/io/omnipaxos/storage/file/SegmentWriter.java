@@ -3,6 +3,8 @@ package io.omnipaxos.storage.file;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 
+import io.omnipaxos.storage.internal.disk.CalmIo;
+
 /** Appends records to a segment. For one thread. */
 final class SegmentWriter {
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.storage.internal.disk.CalmIo;
+import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
  * Writes a snapshot to its own file, in blocks of equal size, so that pieces are found

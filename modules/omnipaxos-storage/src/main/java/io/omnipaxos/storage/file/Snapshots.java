@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.LogHeader;
 import io.omnipaxos.storage.format.WritePlan.SnapshotChange;
+import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 
 /**

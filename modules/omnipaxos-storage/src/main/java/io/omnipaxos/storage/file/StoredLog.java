@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.LogHeader;
+import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
  * Content of a log's files when it is opened. Only the last segment is read completely;

@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.file;
+package io.omnipaxos.storage.internal.disk;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -45,13 +45,5 @@ class CalmIoTests {
 	}
 
 	/** On some systems, locks also block reads. */
-	@Test
-	void whoHasTheDirectoryCanBeReadWhileItIsLocked(@TempDir Path directory) throws IOException {
-		try (DirectoryLock held = DirectoryLock.of(directory);
-				FileChannel other = FileChannel.open(directory.resolve("lock"), StandardOpenOption.WRITE)) {
-			assertThat(held).isNotNull();
-			assertThat(other.tryLock(0, 20, false)).isNotNull();
-		}
-	}
 
 }

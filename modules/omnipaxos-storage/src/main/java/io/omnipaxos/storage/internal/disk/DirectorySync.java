@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.file;
+package io.omnipaxos.storage.internal.disk;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

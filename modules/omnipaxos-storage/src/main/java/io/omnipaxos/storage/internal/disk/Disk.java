@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.file;
+package io.omnipaxos.storage.internal.disk;
 
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** File operations whose result survives a power failure. */
-final class Disk {
+public final class Disk {
 
 	private static final Logger logger = LoggerFactory.getLogger(Disk.class);
 
@@ -42,7 +42,7 @@ final class Disk {
 	 * Opens or creates a file. Waits for a while if the process has too many open files.
 	 * Has to be called within {@link CalmIo}.
 	 */
-	static FileChannel open(Path file, OpenOption... options) throws IOException {
+	public static FileChannel open(Path file, OpenOption... options) throws IOException {
 		return retrying(Disk::isPassing, () -> FileChannel.open(file, options));
 	}
 
@@ -65,7 +65,7 @@ final class Disk {
 	 * Returns whether a later attempt to open the file may succeed. Problems of the file
 	 * itself have their own exceptions.
 	 */
-	static boolean isPassing(IOException failure) {
+	public static boolean isPassing(IOException failure) {
 		return failure.getClass() == FileSystemException.class;
 	}
 
@@ -82,7 +82,7 @@ final class Disk {
 	 * Makes the directory entries of created, renamed and deleted files durable, where
 	 * the file system can do that.
 	 */
-	static void syncDirectory(Path directory) throws IOException {
+	public static void syncDirectory(Path directory) throws IOException {
 		if (!WINDOWS) {
 			CalmIo.apart(() -> {
 				try (FileChannel channel = open(directory, StandardOpenOption.READ)) {
@@ -97,7 +97,7 @@ final class Disk {
 	 * Creates a directory and its parents durably. Each may exist already, if a previous
 	 * attempt failed before it was durable.
 	 */
-	static void createDirectories(Path directory) throws IOException {
+	public static void createDirectories(Path directory) throws IOException {
 		Path path = directory.toAbsolutePath();
 		Path parent = path.getParent();
 		if (parent != null) {
@@ -109,7 +109,7 @@ final class Disk {
 	}
 
 	/** Creates a single directory durably. */
-	static void createDirectory(Path directory) throws IOException {
+	public static void createDirectory(Path directory) throws IOException {
 		if (!isDirectory(directory)) {
 			Files.createDirectories(directory);
 		}
@@ -145,14 +145,14 @@ final class Disk {
 	}
 
 	/** Renames a finished file to its final name. */
-	static void putInPlace(Path finished, Path file) throws IOException {
+	public static void putInPlace(Path finished, Path file) throws IOException {
 		change("rename %s to %s".formatted(finished, file.getFileName()),
 				() -> Files.move(finished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
 		syncDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
 	}
 
 	/** Deletes a file if it exists. Does not sync its directory. */
-	static void delete(Path file) throws IOException {
+	public static void delete(Path file) throws IOException {
 		change("delete " + file, () -> Files.deleteIfExists(file));
 	}
 
@@ -170,7 +170,7 @@ final class Disk {
 		}
 	}
 
-	static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+	public static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
 		long at = position;
 		while (bytes.hasRemaining()) {
 			at += channel.write(bytes, at);
@@ -178,7 +178,7 @@ final class Disk {
 	}
 
 	/** Returns the files in a directory. */
-	static List<Path> list(Path directory) throws IOException {
+	public static List<Path> list(Path directory) throws IOException {
 		try (Stream<Path> files = Files.list(directory)) {
 			return files.sorted().toList();
 		}

@@ -1,4 +1,4 @@
-package io.omnipaxos.storage.file;
+package io.omnipaxos.storage.internal.disk;
 
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadFactory;
  * Completes file operations even if their thread is interrupted. Java closes a channel
  * for all threads when a thread that uses it is interrupted.
  */
-final class CalmIo {
+public final class CalmIo {
 
 	private CalmIo() {
 	}
@@ -21,7 +21,7 @@ final class CalmIo {
 	 * @param work operation, which opens its channel if that is closed, and may be
 	 * repeated from the start
 	 */
-	static <T> T call(Work<T> work) throws IOException {
+	public static <T> T call(Work<T> work) throws IOException {
 		boolean interrupted = Thread.interrupted();
 		try {
 			while (true) {
@@ -46,7 +46,7 @@ final class CalmIo {
 	 * syncs of data that are not written again: the system reports an error only once,
 	 * and an interrupt could hide it.
 	 */
-	static void apart(Work<?> work) throws IOException {
+	public static void apart(Work<?> work) throws IOException {
 		apart(work, (task) -> new Thread(task, "omnipaxos-sync"));
 	}
 
@@ -86,7 +86,7 @@ final class CalmIo {
 	 * @param <T> type of the result
 	 */
 	@FunctionalInterface
-	interface Work<T> {
+	public interface Work<T> {
 
 		T call() throws IOException;
 
