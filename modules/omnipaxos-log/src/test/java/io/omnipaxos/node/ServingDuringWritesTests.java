@@ -22,7 +22,7 @@ class ServingDuringWritesTests {
 
 	private static final NodeId N3 = new NodeId(3);
 
-	private static final int SLOW_WRITES = 10;
+	private static final int SLOW_WRITES = 70;
 
 	private static final Duration SLOW = Duration.ofMillis(3);
 

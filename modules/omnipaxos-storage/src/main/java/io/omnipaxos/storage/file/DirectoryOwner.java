@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.storage.internal.disk.CalmIo;
@@ -26,8 +27,9 @@ import org.slf4j.LoggerFactory;
  * the same machine.
  * <p>
  * Each process puts a random token into a file before it reads anything. So a write after
- * which the token is unchanged is seen by every later owner. The file is opened for each
- * check, as that is when network file systems renew their cache.
+ * which the token is unchanged is seen by every later owner. Each check opens the file,
+ * as that is when network file systems renew their cache. On a local file system, a check
+ * only has to see that the file was not modified.
  * <p>
  * A process may be suspended right after a check. So it first gets hold of a file, and
  * then checks, and the next owner takes that file away:
@@ -50,7 +52,19 @@ class DirectoryOwner {
 
 	private static final Pattern UNFINISHED = Pattern.compile("(node|segment|snapshot|torn)\\b.*\\.new");
 
+	/** File systems whose attributes are never stale. */
+	private static final Set<String> LOCAL = Set.of("ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "overlay", "tmpfs",
+			"apfs");
+
+	private static final long NO_STAMP = -1;
+
 	private final Path file;
+
+	/**
+	 * The time of modification in milliseconds, which the file has as long as it has our
+	 * token.
+	 */
+	private final long stamp;
 
 	private final String name = UUID.randomUUID().toString();
 
@@ -60,6 +74,23 @@ class DirectoryOwner {
 	DirectoryOwner(Path directory) {
 		this.file = directory.resolve("owner");
 		this.token = announce(this.file, this.name.getBytes(StandardCharsets.US_ASCII));
+		this.stamp = (this.token != null) ? stamp(this.token) : NO_STAMP;
+	}
+
+	/**
+	 * Sets a random time within the last hour, because two writes may get the same time
+	 * from the system.
+	 */
+	private long stamp(byte[] own) {
+		long time = System.currentTimeMillis() - ThreadLocalRandom.current().nextLong(60_000, 3_600_000);
+		try {
+			boolean local = LOCAL.contains(Files.getFileStore(this.file).type());
+			return (local && time > 0 && this.file.toFile().setLastModified(time) && !isOther(own)) ? time : NO_STAMP;
+		}
+		catch (IOException ex) {
+			logger.debug("The file system of {} is unknown", this.file, ex);
+			return NO_STAMP;
+		}
 	}
 
 	private static byte @Nullable [] announce(Path file, byte[] token) {
@@ -155,7 +186,8 @@ class DirectoryOwner {
 	 * @throws IOException if another one is
 	 */
 	void check() throws IOException {
-		if (this.token != null && isOther(this.token)) {
+		boolean unmodified = this.stamp != NO_STAMP && this.file.toFile().lastModified() == this.stamp;
+		if (!unmodified && this.token != null && isOther(this.token)) {
 			throw new IOException(("Another process has opened %s, although this one has locked it. Keep the directory"
 					+ " on a file system that shares locks, such as a local disk or a named volume, and restart this node")
 				.formatted(this.file.getParent()));
@@ -174,8 +206,9 @@ class DirectoryOwner {
 	}
 
 	/**
-	 * Returns the first bytes of the file, with zeros for missing ones. This runs twice
-	 * for each write, and takes half the system calls of {@code Files.readAllBytes}.
+	 * Returns the first bytes of the file, with zeros for missing ones. This may run
+	 * twice for each write, and takes half the system calls of
+	 * {@code Files.readAllBytes}.
 	 */
 	private byte[] read(int length) throws IOException {
 		ByteBuffer found = ByteBuffer.allocate(length);

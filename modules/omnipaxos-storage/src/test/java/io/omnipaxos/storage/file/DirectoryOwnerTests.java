@@ -1,10 +1,13 @@
 package io.omnipaxos.storage.file;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.UUID;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /** Two processes open a directory on a file system that grants every lock. */
 class DirectoryOwnerTests {
@@ -42,6 +46,27 @@ class DirectoryOwnerTests {
 		try (FileStorageFactory third = open(); Storage log = third.open("votes")) {
 			assertThat(log.load().session()).isEqualTo(4);
 		}
+	}
+
+	@Test
+	void whoHasTheDirectoryCanBeReadWhileItIsLocked(@TempDir Path directory) throws IOException {
+		try (DirectoryLock held = DirectoryLock.of(directory);
+				FileChannel other = FileChannel.open(directory.resolve("lock"), StandardOpenOption.WRITE)) {
+			assertThat(held).isNotNull();
+			assertThat(other.tryLock(0, 20, false)).isNotNull();
+		}
+	}
+
+	@Test
+	void aTouchedFileIsNoNewOwnerButAnotherTokenIs() throws IOException {
+		Path file = this.directory.resolve("owner");
+		DirectoryOwner owner = new DirectoryOwner(this.directory);
+		Files.write(file, Files.readAllBytes(file));
+		owner.check();
+
+		DirectoryOwner next = new DirectoryOwner(this.directory);
+		Files.writeString(file, UUID.randomUUID().toString());
+		assertThatIOException().isThrownBy(next::check).withMessageContaining("Another process has opened");
 	}
 
 	private static void assertRefused(ThrowingCallable write) {

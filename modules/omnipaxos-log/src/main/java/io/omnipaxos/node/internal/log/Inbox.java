@@ -36,9 +36,6 @@ final class Inbox {
 
 	private static final int MESSAGE_SLOTS = 1 << 13;
 
-	/** Number of further looks into the queue before the thread sleeps. */
-	private static final int SPINS = 200;
-
 	/** After so many batches, another thread returns to its own work. */
 	private static final int STAND_IN_BATCHES = 8;
 
@@ -344,14 +341,6 @@ final class Inbox {
 	 * to this one.
 	 */
 	void await() {
-		// In an idle log, the next event is a tick.
-		int spins = (this.ticksToWake == 1) ? SPINS : 0;
-		for (int i = 0; i < spins; i++) {
-			if (hasWork()) {
-				return;
-			}
-			Thread.onSpinWait();
-		}
 		// A callback may have interrupted the thread, which could then not wait.
 		Thread.interrupted();
 		leave();

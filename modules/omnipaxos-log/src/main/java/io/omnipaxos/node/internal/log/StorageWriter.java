@@ -20,8 +20,8 @@ final class StorageWriter {
 	/** Below this, waking two threads takes more than a tenth of the write. */
 	static final long SLOW_NANOS = TimeUnit.MICROSECONDS.toNanos(800);
 
-	/** Number of writes over which their duration is averaged. */
-	private static final int SMOOTHING = 8;
+	/** A busy processor delays many writes, but only a slow storage delays all. */
+	private static final int SLOW_IN_A_ROW = 64;
 
 	private final Storage storage;
 
@@ -32,7 +32,7 @@ final class StorageWriter {
 	private final ReplicaCounters counters;
 
 	/** Only changed by the thread that writes. */
-	private volatile long meanNanos;
+	private volatile long slowInARow;
 
 	private volatile @Nullable Thread writing;
 
@@ -53,7 +53,7 @@ final class StorageWriter {
 	 * @param meanwhile runs in the calling thread if another one writes
 	 */
 	void write(List<StorageOp> ops, Meanwhile meanwhile) {
-		if (this.meanNanos < SLOW_NANOS) {
+		if (this.slowInARow < SLOW_IN_A_ROW) {
 			write(ops);
 			return;
 		}
@@ -109,9 +109,8 @@ final class StorageWriter {
 		}
 		long nanos = System.nanoTime() - start;
 		this.counters.written(entries, nanos);
-		// A single pause, as for a garbage collection, does not make a storage slow.
-		long mean = this.meanNanos;
-		this.meanNanos = mean + (Math.min(nanos, 2 * SLOW_NANOS) - mean) / SMOOTHING;
+		long before = this.slowInARow;
+		this.slowInARow = (nanos < SLOW_NANOS) ? 0 : before + 1;
 	}
 
 	void stop() {
