@@ -105,6 +105,8 @@ class ModuleRulesTests {
 							"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal",
 							"io.omnipaxos.work.internal")));
 
+	private static final String H2 = "io.omnipaxos.support.internal.h2";
+
 	/** Internal classes of {@code omnipaxos-log} that any module above it may use. */
 	private static final DescribedPredicate<JavaClass> PARTICIPANTS = named("io.omnipaxos.node.internal.server",
 			"Participants", "InstanceReport")
@@ -158,7 +160,7 @@ class ModuleRulesTests {
 	/**
 	 * Public types in an internal package are for the neighbouring packages. Modules that
 	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
-	 * Every feature may ask for the releases in its cluster, for threads and safe text.
+	 * Every feature may ask for the releases in its cluster, for threads, safe text and the protection of H2.
 	 */
 	@ParameterizedTest
 	@MethodSource("modules")
@@ -167,7 +169,7 @@ class ModuleRulesTests {
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
 		String[] allowed = Stream.concat(
 				Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..", "io.omnipaxos.node.internal.release",
-						"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text"),
+						"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text", H2),
 				SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()
@@ -250,6 +252,15 @@ class ModuleRulesTests {
 						resideInAnyPackage(order.subList(next, order.size()).toArray(String[]::new))))
 				.check(Project.classesOf("omnipaxos-work"));
 		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("modules")
+	void onePackageKnowsTheInternalsOfH2(String module) {
+		noClasses().that()
+			.resideOutsideOfPackage(H2)
+			.should(dependOnClassesThat(resideInAnyPackage("org.h2..").and(resideOutsideOfPackages("org.h2", "org.h2.api", "org.h2.jdbcx"))))
+			.check(Project.classesOf(module));
 	}
 
 	/** On the module path, Java refuses two jars that have the same package. */

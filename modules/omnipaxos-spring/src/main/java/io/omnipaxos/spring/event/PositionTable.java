@@ -10,6 +10,7 @@ import io.omnipaxos.spring.internal.jdbc.Server;
 import io.omnipaxos.spring.internal.jdbc.Table;
 import io.omnipaxos.spring.internal.jdbc.Tables;
 import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
+import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -165,6 +166,8 @@ final class PositionTable {
 		if (server == Server.H2) {
 			try {
 				this.jdbc.execute("SET WRITE_DELAY 0");
+				// That setting also ends H2's housekeeping, so the file would grow with each commit.
+				this.jdbc.execute((ConnectionCallback<Boolean>) (connection) -> EmbeddedH2.protect(connection) != null);
 			}
 			catch (DataAccessException ex) {
 				logger.warn("If this process is killed, H2 may keep the position of a projection and lose what it has"

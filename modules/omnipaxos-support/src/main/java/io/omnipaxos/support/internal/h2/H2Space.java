@@ -2,6 +2,7 @@ package io.omnipaxos.support.internal.h2;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.h2.engine.Database;
@@ -38,12 +39,16 @@ final class H2Space {
 
 	private final MVStore store;
 
+	/** H2 holds this lock while it writes a commit. */
+	private final ReentrantLock lock;
+
 	private final AtomicLong written = new AtomicLong();
 
 	/** Guarded by the lock of the store. */
 	private long rounds;
 
-	H2Space(Database database) {
+	H2Space(Database database, ReentrantLock lock) {
+		this.lock = lock;
 		this.database = database;
 		this.store = database.getStore().getMvStore();
 	}
@@ -52,21 +57,31 @@ final class H2Space {
 	void committed(int bytes) {
 		long before = this.written.getAndAdd(bytes);
 		if (before < BYTES_PER_ROUND && before + bytes >= BYTES_PER_ROUND) {
-			DaemonThread.run(this::reclaim);
+			try {
+				DaemonThread.run(this::reclaim);
+			}
+			catch (OutOfMemoryError ex) {
+				this.written.set(0);
+				logger.debug("No thread can be started, so the next round reclaims this space", ex);
+			}
 		}
 	}
 
 	private void reclaim() {
+		// This locks the database, which H2 does before it locks the store.
+		SessionLocal[] sessions = this.database.getSessions(false);
+		this.lock.lock();
 		try {
-			this.store.executeFilestoreOperation(() -> {
-				this.written.set(0);
-				if (isAllowed()) {
-					round();
-				}
-			});
+			this.written.set(0);
+			if (!this.store.isClosed() && isAllowed(sessions)) {
+				round();
+			}
 		}
 		catch (RuntimeException ex) {
-			logger.debug("H2 has closed {}, which its next statement reports", this.database.getName(), ex);
+			logger.warn("Can't reclaim space in {}", this.database.getName(), ex);
+		}
+		finally {
+			this.lock.unlock();
 		}
 	}
 
@@ -75,11 +90,11 @@ final class H2Space {
 	 * delay, a longer retention time, or that no space is reused. A lazy query registers
 	 * no version, so only the retention time keeps its rows.
 	 */
-	private boolean isAllowed() {
+	private boolean isAllowed(SessionLocal[] sessions) {
 		FileStore<?> file = this.store.getFileStore();
 		return file.isSpaceReused() && file.getAutoCommitDelay() == 0
 				&& file.getRetentionTime() <= file.getDefaultRetentionTime()
-				&& Arrays.stream(this.database.getSessions(false)).noneMatch(SessionLocal::isLazyQueryExecution);
+				&& Arrays.stream(sessions).noneMatch(SessionLocal::isLazyQueryExecution);
 	}
 
 	/** No commit can run meanwhile, so none sees the changed setting. */

@@ -9,12 +9,17 @@ import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
+import org.h2.mvstore.Chunk;
+import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RandomAccessStore;
@@ -33,10 +38,14 @@ final class H2Store {
 
 	private final SingleFileStore file;
 
-	/** All private members are looked up before anything is changed. */
-	private final Field channel = accessible(SingleFileStore.class.getDeclaredField("fileChannel"));
+	/** These members are looked up before anything is changed. */
+	private final Field channel = field(SingleFileStore.class, "fileChannel", FileChannel.class);
 
-	private final Field encrypted = accessible(SingleFileStore.class.getDeclaredField("originalFileChannel"));
+	private final Field encrypted = field(SingleFileStore.class, "originalFileChannel", FileChannel.class);
+
+	private final Field lock = field(MVStore.class, "storeLock", ReentrantLock.class);
+
+	private final Field deadChunks = field(FileStore.class, "deadChunks", Deque.class);
 
 	private final Method writeHeader = accessible(RandomAccessStore.class.getDeclaredMethod("writeStoreHeader"));
 
@@ -62,6 +71,14 @@ final class H2Store {
 		}
 	}
 
+	private static Field field(Class<?> owner, String name, Class<?> type) throws NoSuchFieldException {
+		Field field = owner.getDeclaredField(name);
+		if (field.getType() != type) {
+			throw new NoSuchFieldException("%s is no %s".formatted(field, type.getSimpleName()));
+		}
+		return accessible(field);
+	}
+
 	private static <T extends AccessibleObject> T accessible(T member) {
 		member.setAccessible(true);
 		return member;
@@ -71,46 +88,87 @@ final class H2Store {
 		return this.encrypted.get(this.file) != null;
 	}
 
-	private boolean isProtected() throws ReflectiveOperationException {
+	/** Puts our lock and channels in place, unless they are, and returns that lock. */
+	StoreLock protect() throws SQLException, ReflectiveOperationException {
+		StoreLock wrapped = wrapLock();
+		if (!hasChannels()) {
+			try (CalmThreads threads = new CalmThreads()) {
+				threads.callInAnyCase(() -> {
+					this.store.executeFilestoreOperation(() -> takeOver(wrapped));
+					return this;
+				});
+			}
+			catch (MVStoreException | DbException ex) {
+				throw DbException.toSQLException(ex);
+			}
+		}
+		return wrapped;
+	}
+
+	private StoreLock wrapLock() throws ReflectiveOperationException {
+		synchronized (H2Store.class) {
+			if (!(this.lock.get(this.store) instanceof StoreLock)) {
+				this.lock.set(this.store, new StoreLock((ReentrantLock) this.lock.get(this.store)));
+			}
+			return (StoreLock) this.lock.get(this.store);
+		}
+	}
+
+	private boolean hasChannels() throws ReflectiveOperationException {
 		return this.channel.get(this.file) instanceof UninterruptibleChannel;
 	}
 
-	void protect() throws SQLException, ReflectiveOperationException {
-		if (isProtected()) {
-			return;
-		}
-		try (CalmThreads threads = new CalmThreads()) {
-			threads.callInAnyCase(() -> {
-				this.store.executeFilestoreOperation(this::replaceChannels);
-				return this;
-			});
-		}
-		catch (MVStoreException | DbException ex) {
-			throw DbException.toSQLException(ex);
-		}
-	}
-
-	private void replaceChannels() {
+	/** Runs while nothing else writes. */
+	private void takeOver(StoreLock wrapped) {
 		try {
-			if (isProtected()) {
-				return;
-			}
-			this.file.sync();
-			this.file.getStoreHeader().remove(H2File.CLEAN);
-			this.writeHeader.invoke(this.file);
-			this.file.sync();
-			this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
-			FileChannel own = (FileChannel) this.channel.get(this.file);
-			FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
-					new H2Space(this.database)::committed);
-			CalmThreads threads = new CalmThreads();
-			this.channel.set(this.file, new UninterruptibleChannel(ordered, openPlain(own), threads));
-			if (this.encrypted.get(this.file) instanceof FileChannel forBackups) {
-				this.encrypted.set(this.file, new UninterruptibleChannel(forBackups, null, threads));
+			if (!hasChannels()) {
+				nameLastCommit();
+				wrapChannels(new H2Space(this.database, wrapped));
+				dropOverwrittenChunks();
 			}
 		}
 		catch (ReflectiveOperationException | IOException ex) {
 			throw new IllegalStateException(ex);
+		}
+	}
+
+	private void nameLastCommit() throws ReflectiveOperationException {
+		this.file.sync();
+		this.file.getStoreHeader().remove(H2File.CLEAN);
+		this.writeHeader.invoke(this.file);
+		this.file.sync();
+	}
+
+	private void wrapChannels(H2Space space) throws ReflectiveOperationException, IOException {
+		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
+		FileChannel own = (FileChannel) this.channel.get(this.file);
+		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
+				space::committed);
+		CalmThreads threads = new CalmThreads();
+		this.channel.set(this.file, new UninterruptibleChannel(ordered, openPlain(own), threads));
+		if (this.encrypted.get(this.file) instanceof FileChannel forBackups) {
+			this.encrypted.set(this.file, new UninterruptibleChannel(forBackups, null, threads));
+		}
+	}
+
+	/**
+	 * After a crash, the last commit may list obsolete chunks that the next one has
+	 * overwritten. H2 2.5 then frees no space until they are dropped. Earlier versions
+	 * lack both that fault and the method.
+	 */
+	private void dropOverwrittenChunks() throws ReflectiveOperationException {
+		Method drop;
+		try {
+			drop = accessible(FileStore.class.getDeclaredMethod("dropOrphanedChunk", Chunk.class));
+		}
+		catch (NoSuchMethodException ex) {
+			return;
+		}
+		for (Iterator<?> all = ((Deque<?>) this.deadChunks.get(this.file)).iterator(); all.hasNext();) {
+			if (all.next() instanceof Chunk<?> chunk && chunk.block == 0) {
+				all.remove();
+				drop.invoke(this.file, chunk);
+			}
 		}
 	}
 
