@@ -124,9 +124,11 @@ final class OmniPaxosSystem implements ReplicatedSystem {
 				node.directory().resolve("log").toString(), "spring.autoconfigure.exclude", NO_DATA_SOURCE);
 	}
 
-	static OmniPaxosSystem inH2(NodeSettings node) {
+	static OmniPaxosSystem inH2(NodeSettings node, boolean journal) {
 		String url = "jdbc:h2:file:%s;DB_CLOSE_ON_EXIT=FALSE".formatted(node.directory().resolve("log"));
-		return new OmniPaxosSystem(node, Bytes.class, jdbc(url, "sa"), null);
+		Map<String, Object> settings = new HashMap<>(jdbc(url, "sa"));
+		settings.put("omnipaxos.storage.jdbc.journal", journal);
+		return new OmniPaxosSystem(node, Bytes.class, settings, null);
 	}
 
 	static OmniPaxosSystem inPostgreSql(NodeSettings node) throws IOException {

@@ -20,7 +20,10 @@ public enum SystemKind {
 	OMNIPAXOS_ROCKSDB("OmniPaxos, RocksDB", true, OmniPaxosSystem::inRocksDb),
 
 	/** OmniPaxos with a file of H2. */
-	OMNIPAXOS_H2("OmniPaxos, H2", true, OmniPaxosSystem::inH2),
+	OMNIPAXOS_H2("OmniPaxos, H2", true, (node) -> OmniPaxosSystem.inH2(node, false)),
+
+	/** The same with a write-ahead journal. */
+	OMNIPAXOS_H2_JOURNAL("OmniPaxos, H2 with a journal", true, (node) -> OmniPaxosSystem.inH2(node, true)),
 
 	/** OmniPaxos with a separate PostgreSQL server for each node. */
 	OMNIPAXOS_POSTGRESQL("OmniPaxos, PostgreSQL", true, OmniPaxosSystem::inPostgreSql),

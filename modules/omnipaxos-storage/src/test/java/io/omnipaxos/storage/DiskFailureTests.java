@@ -58,7 +58,7 @@ class DiskFailureTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "H2", "ROCKSDB", "FILE" })
+	@EnumSource(names = { "H2", "H2_JOURNAL", "ROCKSDB", "FILE" })
 	void aFullDiskFailsTheWriteAndLosesNothing(Storages kind) throws IOException {
 		failsOnAFullDiskAndGoesOn(kind, place());
 	}
@@ -91,7 +91,7 @@ class DiskFailureTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "H2", "ROCKSDB", "FILE" })
+	@EnumSource(names = { "H2", "H2_JOURNAL", "ROCKSDB", "FILE" })
 	void aFileSystemThatBecomesReadOnlyFailsTheWriteAndLosesNothing(Storages kind) throws IOException {
 		try (StorageFactory factory = kind.open(place()); Storage storage = factory.open(LOG)) {
 			writeSome(storage);

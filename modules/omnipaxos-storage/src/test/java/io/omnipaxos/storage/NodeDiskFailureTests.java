@@ -44,7 +44,7 @@ class NodeDiskFailureTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "H2", "ROCKSDB", "FILE" })
+	@EnumSource(names = { "H2", "H2_JOURNAL", "ROCKSDB", "FILE" })
 	void aNodeStopsOnAFullDiskAndGoesOnWhenThereIsRoom(Storages kind) throws IOException {
 		stopsOnAFullDiskAndGoesOn(kind, place());
 	}
@@ -73,7 +73,7 @@ class NodeDiskFailureTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "H2", "ROCKSDB", "FILE" })
+	@EnumSource(names = { "H2", "H2_JOURNAL", "ROCKSDB", "FILE" })
 	void aNodeStopsOnAReadOnlyDiskAndGoesOnWhenItIsRepaired(Storages kind) throws IOException {
 		try (LoneNode node = LoneNode.start(kind.open(place()))) {
 			this.appends.append(node, 10);

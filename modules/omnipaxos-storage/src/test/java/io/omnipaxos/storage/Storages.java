@@ -3,7 +3,10 @@ package io.omnipaxos.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
+import javax.sql.DataSource;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
@@ -26,9 +29,15 @@ public enum Storages {
 	H2 {
 		@Override
 		public StorageFactory open(String where, String cluster, NodeId node) {
-			String url = "jdbc:h2:file:%s;RETENTION_TIME=0".formatted(Path.of(where).resolve("node"));
-			H2Recovery.findLastCommits(url);
-			return jdbc(JdbcConnectionPool.create(url, "sa", ""), "h2", cluster, node);
+			return jdbc(h2(where), "h2", cluster, node);
+		}
+	},
+
+	/** The same with a journal. */
+	H2_JOURNAL {
+		@Override
+		public StorageFactory open(String where, String cluster, NodeId node) {
+			return jdbc(h2(where), "h2", (pool) -> JdbcStorageFactory.withJournal(pool, cluster, node));
 		}
 	},
 
@@ -140,10 +149,21 @@ public enum Storages {
 		}
 	}
 
+	private static JdbcConnectionPool h2(String where) {
+		String url = "jdbc:h2:file:%s;RETENTION_TIME=0".formatted(Path.of(where).resolve("node"));
+		H2Recovery.findLastCommits(url);
+		return JdbcConnectionPool.create(url, "sa", "");
+	}
+
 	private static StorageFactory jdbc(JdbcConnectionPool pool, String platform, String cluster, NodeId node) {
+		return jdbc(pool, platform, (tables) -> new JdbcStorageFactory(tables, cluster, node));
+	}
+
+	private static StorageFactory jdbc(JdbcConnectionPool pool, String platform,
+			Function<DataSource, StorageFactory> open) {
 		Schemas.create(pool, platform);
 		try {
-			return new PooledFactory(new JdbcStorageFactory(pool, cluster, node), pool);
+			return new PooledFactory(open.apply(pool), pool);
 		}
 		catch (RuntimeException ex) {
 			pool.dispose();

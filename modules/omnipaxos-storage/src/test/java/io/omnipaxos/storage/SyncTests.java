@@ -2,7 +2,9 @@ package io.omnipaxos.storage;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Assumptions;
@@ -28,20 +30,23 @@ class SyncTests {
 
 	private static final Pattern DATA = Pattern.compile("(pwrite64|write|writev|pwritev)\\(\\d+<([^>]*)>.*");
 
+	/** Each write to such a file syncs itself. */
+	private static final Pattern OPENED_SYNCING = Pattern.compile("openat\\([^\"]*\"([^\"]*)\".*O_DSYNC.*");
+
 	private static final Pattern REPORT = Pattern.compile("write\\(1<[^>]*>, \"\\d+\\\\n.*");
 
 	@TempDir
 	private Path directory;
 
 	@ParameterizedTest
-	@EnumSource(names = { "H2", "ROCKSDB", "FILE" })
+	@EnumSource(names = { "H2", "H2_JOURNAL", "ROCKSDB", "FILE" })
 	void everyWriteReturnsAfterItsDataWereForced(Storages kind) throws Exception {
 		Assumptions.assumeTrue(JavaProcess.isTraceable(), "strace is not installed, or may not trace");
 		Path data = Files.createDirectories(this.directory.resolve("data"));
 		Path trace = this.directory.resolve("trace");
 		Process process = JavaProcess.start(
 				List.of("strace", "-f", "-y", "-qq", "-o", trace.toString(), "-e",
-						"trace=write,writev,pwrite64,pwritev,fsync,fdatasync"),
+						"trace=openat,write,writev,pwrite64,pwritev,fsync,fdatasync"),
 				WriterProcess.class, kind, data, 1, WRITES);
 		process.getInputStream().readAllBytes();
 		assertThat(process.waitFor()).isZero();
@@ -57,8 +62,10 @@ class SyncTests {
 		int reports = 0;
 		boolean written = false;
 		boolean forced = false;
+		Set<String> syncing = new HashSet<>();
 		for (String line : calls) {
 			String call = line.replaceFirst("^\\d+ +", "");
+			OPENED_SYNCING.matcher(call).results().forEach((opened) -> syncing.add("<%s>".formatted(opened.group(1))));
 			if (REPORT.matcher(call).matches()) {
 				assertThat(written && forced).as("data forced before report %d", reports + 1).isTrue();
 				reports++;
@@ -66,8 +73,8 @@ class SyncTests {
 				forced = false;
 			}
 			else if (isDataWrite(call, data)) {
+				forced = (forced || !written) && syncing.stream().anyMatch(call::contains);
 				written = true;
-				forced = false;
 			}
 			else if (FORCE.matcher(call).matches() || call.contains("sync resumed>")) {
 				forced = written;

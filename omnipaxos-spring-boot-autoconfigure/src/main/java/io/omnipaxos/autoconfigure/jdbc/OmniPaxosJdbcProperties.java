@@ -20,6 +20,12 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 	 */
 	private @Nullable String url;
 
+	/**
+	 * Whether logs in an embedded H2 database sync their appends to a write-ahead journal,
+	 * which is several times faster. After a crash, the file of H2 needs the journals next to it.
+	 */
+	private boolean journal;
+
 	/** An incomplete schema must stop the node, but the base class would continue. */
 	public OmniPaxosJdbcProperties() {
 		setContinueOnError(false);
@@ -31,6 +37,14 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 
 	public void setUrl(@Nullable String url) {
 		this.url = url;
+	}
+
+	public boolean isJournal() {
+		return this.journal;
+	}
+
+	public void setJournal(boolean journal) {
+		this.journal = journal;
 	}
 
 	@Override

@@ -73,9 +73,11 @@ public final class OmniPaxosJdbcStorageAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(StorageFactory.class)
 	JdbcStorageFactory omniPaxosStorageFactory(@OmniPaxosDataSource ObjectProvider<DataSource> qualified,
-			ObjectProvider<DataSource> dataSources, OmniPaxosProperties properties, OmniPaxosConfig config) {
-		return new JdbcStorageFactory(dataSource(qualified, dataSources), properties.cluster().name(),
-				config.server().pid());
+			ObjectProvider<DataSource> dataSources, OmniPaxosProperties properties, OmniPaxosConfig config, OmniPaxosJdbcProperties jdbc) {
+		DataSource dataSource = dataSource(qualified, dataSources);
+		String cluster = properties.cluster().name();
+		return jdbc.isJournal() ? JdbcStorageFactory.withJournal(dataSource, cluster, config.server().pid())
+				: new JdbcStorageFactory(dataSource, cluster, config.server().pid());
 	}
 
 	@Bean

@@ -30,6 +30,7 @@ public record LogHeader(StoredState state, long snapshotNumber) {
 	/**
 	 * Releases that do not know the data at the end ignore them, so that a node can be
 	 * downgraded. Everything before them never changes without a new version number.
+	 * {@link JournaledHeader} has taken version 4.
 	 */
 	private static final int VERSION = 3;
 

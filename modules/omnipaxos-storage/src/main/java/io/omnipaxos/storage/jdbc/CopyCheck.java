@@ -87,7 +87,8 @@ final class CopyCheck {
 		return writes;
 	}
 
-	private static NodeIdentity renewed(Database database, NodeIdentity former) {
+	/** Gives the data a new identity, which has no vote. */
+	static NodeIdentity renewed(Database database, NodeIdentity former) {
 		NodeIdentity another = NodeIdentity.draw(former.cluster(), former.node(), false);
 		return database.write("The node's identity can't be written",
 				(connection) -> IdentityTable.replace(connection, former, another));

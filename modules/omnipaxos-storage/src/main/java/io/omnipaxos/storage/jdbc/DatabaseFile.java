@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * but never synced itself. It survives if the process is killed. After a power failure it
  * may lag behind, which may hide a loss, but never reports a false one. It is not mapped
  * into memory, because on a full disk this can cause a JVM error, and Windows could not
- * delete the file. For the thread of one log.
+ * delete the file. For one thread at a time.
  */
 final class DatabaseFile implements Closeable {
 
@@ -50,6 +50,8 @@ final class DatabaseFile implements Closeable {
 	private final Path database;
 
 	private final Path file;
+
+	private final String storageId;
 
 	private final long node;
 
@@ -72,9 +74,25 @@ final class DatabaseFile implements Closeable {
 	DatabaseFile(Path database, NodeIdentity identity, int log) {
 		this.database = database;
 		this.file = counterOf(database);
+		this.storageId = identity.storageId();
 		this.node = hash(identity.cluster(), identity.node());
 		this.owner = hash(identity.storageId(), log);
 		this.log = log;
+	}
+
+	Path path() {
+		return this.database;
+	}
+
+	/** Returns where the journal of the log is, if it has one. */
+	Path journal() {
+		return Path.of("%s.journal-%s".formatted(this.database, this.log));
+	}
+
+	/** Returns how many writes the journal is known to have synced after a commit. */
+	long journaledAfter(long count) throws IOException {
+		Known known = read(this.database, this.storageId).get(this.log);
+		return (known != null && known.writes() == count) ? known.journaled() : 0;
 	}
 
 	/** Returns the file with the counts. */
@@ -111,10 +129,11 @@ final class DatabaseFile implements Closeable {
 
 	/**
 	 * Records a synced write.
-	 * @param count total number of writes of the log
+	 * @param count number of writes to the tables of the log
+	 * @param journaled number of later writes to its journal
 	 * @param state state of the log
 	 */
-	void note(long count, StoredState state) {
+	void note(long count, long journaled, StoredState state) {
 		if (this.failed) {
 			return;
 		}
@@ -122,7 +141,8 @@ final class DatabaseFile implements Closeable {
 		ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES)
 			.putLong(this.owner)
 			.putLong(count)
-			.putLong((configuration != null) ? configuration.nodes().size() : 0);
+			.putLong((configuration != null) ? configuration.nodes().size() : 0)
+			.putLong(journaled);
 		try {
 			if (this.open == null) {
 				this.open = new RandomAccessFile(this.file.toFile(), "rw");
@@ -162,8 +182,7 @@ final class DatabaseFile implements Closeable {
 			ByteBuffer slots = ByteBuffer.wrap(Files.readAllBytes(file));
 			for (int log = 0; slots.remaining() >= SLOT_BYTES; log++) {
 				long owner = slots.getLong();
-				Known slot = new Known(slots.getLong(), slots.getLong());
-				slots.getLong();
+				Known slot = new Known(slots.getLong(), slots.getLong(), slots.getLong());
 				if (owner == hash(storageId, log)) {
 					known.put(log, slot);
 				}
@@ -213,8 +232,9 @@ final class DatabaseFile implements Closeable {
 	 *
 	 * @param writes number of synced writes
 	 * @param nodes number of voting nodes at that time
+	 * @param journaled number of later writes to the journal
 	 */
-	record Known(long writes, long nodes) {
+	record Known(long writes, long nodes, long journaled) {
 	}
 
 }

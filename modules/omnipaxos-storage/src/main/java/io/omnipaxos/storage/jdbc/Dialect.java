@@ -47,6 +47,11 @@ interface Dialect {
 		return null;
 	}
 
+	/** Returns whether a {@link Journal} may be kept next to that file. */
+	default boolean takesJournal() {
+		return false;
+	}
+
 	/**
 	 * Returns whether interrupting a thread that uses the database closes it for all
 	 * others.

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
+import io.omnipaxos.support.internal.h2.StoreLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * H2 writes a consistent state of each table, but not of all tables together. If the
  * process is killed, a concurrent transaction may be stored partly, or lock its rows
- * permanently. So the logs write one after the other.
+ * permanently. So the logs write one after the other, and in an embedded database, the
+ * application's commits wait for them.
  */
 final class H2Dialect implements Dialect {
 
@@ -44,9 +46,15 @@ final class H2Dialect implements Dialect {
 
 	private final @Nullable Path file;
 
+	private final boolean takesJournal;
+
 	private final ReentrantLock writing = new ReentrantLock();
 
-	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file) {
+	/** Changes when H2 opens the database again. */
+	private volatile @Nullable StoreLock store;
+
+	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file, boolean takesJournal) {
+		this.takesJournal = takesJournal;
 		this.file = file;
 		this.inMemory = inMemory;
 		this.weakness = weakness;
@@ -55,7 +63,7 @@ final class H2Dialect implements Dialect {
 	static H2Dialect of(Connection connection) throws SQLException {
 		String url = connection.getMetaData().getURL();
 		if (IN_MEMORY.matcher(url).matches()) {
-			return new H2Dialect(true, "it is an H2 database in memory", null);
+			return new H2Dialect(true, "it is an H2 database in memory", null, false);
 		}
 		if (H2Recovery.mayHaveMissed(url)) {
 			logger.warn("H2 opened {} before OmniPaxos could search for its last commits. After a crash, some of them"
@@ -66,13 +74,14 @@ final class H2Dialect implements Dialect {
 		try {
 			execute(connection, SYNC);
 			Path file = H2Recovery.fileOf(url);
-			return new H2Dialect(false, null, (file != null && Files.exists(file)) ? file : null);
+			boolean found = file != null && Files.exists(file);
+			return new H2Dialect(false, null, found ? file : null, found && EmbeddedH2.isPlainFile(connection));
 		}
 		catch (SQLException ex) {
 			if (ex.getErrorCode() == ADMIN_RIGHTS_REQUIRED) {
 				return new H2Dialect(false,
 						"H2 writes asynchronously, and the user of the data source has no admin rights to change that",
-						null);
+						null, false);
 			}
 			throw ex;
 		}
@@ -103,6 +112,14 @@ final class H2Dialect implements Dialect {
 		return this.file;
 	}
 
+	/**
+	 * A journal is not encrypted, so it would expose the entries of an encrypted file.
+	 */
+	@Override
+	public boolean takesJournal() {
+		return this.takesJournal;
+	}
+
 	@Override
 	public boolean isInMemory() {
 		return this.inMemory;
@@ -111,7 +128,7 @@ final class H2Dialect implements Dialect {
 	/** This applies to the whole database, until H2 opens it again. */
 	@Override
 	public List<String> makeDurable(Connection connection) throws SQLException {
-		EmbeddedH2.protect(connection);
+		this.store = EmbeddedH2.protect(connection);
 		if (this.weakness == null) {
 			writing(() -> {
 				execute(connection, "set write_delay 0");
@@ -125,6 +142,8 @@ final class H2Dialect implements Dialect {
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
 			writing(() -> {
+				// A commit that we delay may hold a lock which this statement needs.
+				release(this.store);
 				execute(connection, SYNC);
 				return connection;
 			});
@@ -136,12 +155,23 @@ final class H2Dialect implements Dialect {
 		if (this.inMemory) {
 			return transaction.run();
 		}
+		StoreLock reserved = this.store;
 		this.writing.lock();
 		try {
+			if (reserved != null) {
+				reserved.reserve();
+			}
 			return transaction.run();
 		}
 		finally {
+			release(reserved);
 			this.writing.unlock();
+		}
+	}
+
+	private static void release(@Nullable StoreLock reserved) {
+		if (reserved != null) {
+			reserved.release();
 		}
 	}
 

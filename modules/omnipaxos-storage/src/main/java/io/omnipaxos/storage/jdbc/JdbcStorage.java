@@ -1,18 +1,18 @@
 package io.omnipaxos.storage.jdbc;
 
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.Executor;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.Storage;
-import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.DiskSpace;
+import io.omnipaxos.storage.format.JournaledHeader;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.format.ReadableLog;
 import io.omnipaxos.storage.format.WritePlan;
@@ -23,51 +23,56 @@ import org.jspecify.annotations.Nullable;
  * reserved for the log, and never part of an application's transaction. Reads use other
  * connections of the same data source.
  * <p>
- * If a write loses its connection, it is retried for about ten seconds. Writes are
- * numbered, so that the next connection shows whether the previous attempt succeeded.
+ * If a write loses its connection, it is retried for about ten seconds. With a
+ * {@linkplain JdbcStorageFactory#withJournal journal}, many writes share one transaction.
  * Thread-safe as described in {@link Storage}.
  */
 public final class JdbcStorage implements Storage {
 
 	private final Database database;
 
-	private final LogOwnership ownership;
+	private final TableWriter writer;
+
+	private final @Nullable Journal journal;
 
 	private final TableReader reader;
 
-	private final String writeFailure;
-
-	private LogWriter writer;
-
-	private @Nullable StoredSnapshot staged;
-
 	private final ReadableLog log;
-
-	private final @Nullable DatabaseFile file;
 
 	private final Runnable onClose;
 
 	private final DiskSpace space;
 
-	private JdbcStorage(Database database, NodeIdentity identity, LogOwnership ownership, Runnable onClose) {
-		this.onClose = onClose;
-		this.space = new DiskSpace(ownership.log());
+	private @Nullable StoredSnapshot staged;
+
+	private JdbcStorage(Database database, TableWriter writer, @Nullable Journal journal, Runnable onClose) {
 		this.database = database;
-		this.ownership = ownership;
-		this.writer = database.undisturbed(ownership::claim);
-		this.log = new ReadableLog(this.writer.row().name(), this.writer.row().header());
-		this.reader = new TableReader(database, this.writer.row());
-		Path path = database.dialect().file();
-		this.file = (path != null) ? new DatabaseFile(path, identity, this.writer.row().logId()) : null;
-		this.writeFailure = "Log %s can't be written".formatted(this.writer.row().name());
+		this.writer = writer;
+		this.journal = journal;
+		this.reader = new TableReader(database, writer.row(), journal);
+		this.log = new ReadableLog(writer.row().name(), writer.row().header());
+		this.onClose = onClose;
+		this.space = new DiskSpace(writer.row().name());
 	}
 
 	/**
 	 * Opens a log whose owner no longer exists, and creates the log if necessary.
+	 * @param checkpoints delays the checkpoints of a journal, or {@code null} for none
 	 * @param onClose called once, when the log is closed
 	 */
-	static JdbcStorage open(Database database, NodeIdentity identity, String log, Runnable onClose) {
-		return new JdbcStorage(database, identity, new LogOwnership(database, log), onClose);
+	static JdbcStorage open(Database database, NodeIdentity identity, String log, @Nullable Executor checkpoints,
+			Runnable onClose) {
+		TableWriter writer = new TableWriter(database, identity, log);
+		try {
+			JournalRecovery.recover(writer);
+		}
+		catch (RuntimeException ex) {
+			database.close(writer::close);
+			throw ex;
+		}
+		DatabaseFile file = writer.file();
+		Journal journal = (file != null && checkpoints != null) ? new Journal(writer, file, checkpoints) : null;
+		return new JdbcStorage(database, writer, journal, onClose);
 	}
 
 	@Override
@@ -84,45 +89,19 @@ public final class JdbcStorage implements Storage {
 
 	private void write(WritePlan plan) {
 		if (plan.cuts()) {
-			this.reader.cutting(() -> writePatiently(plan));
+			this.reader.cutting(() -> store(plan));
 		}
 		else {
-			writePatiently(plan);
+			store(plan);
 		}
 	}
 
-	private void writePatiently(WritePlan plan) {
-		long target = this.writer.row().writeCount() + 1;
-		if (this.file != null) {
-			this.file.checkIsThere();
-		}
-		this.database.patiently(this.writeFailure, () -> {
-			attempt(plan, target);
-			return target;
-		});
-		if (this.file != null) {
-			this.file.note(target, plan.after().state());
-		}
-	}
-
-	/** Writes the plan, unless a previous attempt has succeeded without confirmation. */
-	private void attempt(WritePlan plan, long target) throws SQLException {
-		if (this.writer.isLost()) {
-			this.writer = this.ownership.reclaim();
-			if (this.file != null) {
-				this.file.reopened();
-			}
-		}
-		long count = this.writer.row().writeCount();
-		if (count == target) {
-			this.writer.force();
-		}
-		else if (count == target - 1) {
-			this.writer.write(plan);
+	private void store(WritePlan plan) {
+		if (this.journal != null) {
+			this.journal.write(plan);
 		}
 		else {
-			throw new StorageException(
-					"%s: write %s was expected, and %s was found".formatted(this.writeFailure, target, count), null);
+			this.writer.write(plan, JournaledHeader.NO_JOURNAL);
 		}
 	}
 
@@ -153,16 +132,16 @@ public final class JdbcStorage implements Storage {
 		this.database.endPatience();
 	}
 
-	/** Returns the connection to the data source. */
+	/** Completes the tables, and returns the connection to the data source. */
 	@Override
 	public void close() {
 		this.database.close(() -> {
-			this.writer.release();
+			if (this.journal != null) {
+				this.journal.close();
+			}
+			this.writer.close();
 			this.onClose.run();
 		});
-		if (this.file != null) {
-			this.file.close();
-		}
 	}
 
 }

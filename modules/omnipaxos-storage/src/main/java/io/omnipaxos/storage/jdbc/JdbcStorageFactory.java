@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 import javax.sql.DataSource;
 
@@ -16,6 +17,7 @@ import io.omnipaxos.core.storage.StorageIdentityException;
 import io.omnipaxos.storage.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.support.internal.threads.CalmThreads;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,8 @@ public final class JdbcStorageFactory implements StorageFactory {
 
 	private final PeerTable peers;
 
+	private final @Nullable Executor checkpoints;
+
 	private final SharedConnection reads = new SharedConnection();
 
 	/**
@@ -59,19 +63,54 @@ public final class JdbcStorageFactory implements StorageFactory {
 	 * @param cluster name of the cluster, at most 255 characters
 	 * @param node the node
 	 * @throws StorageIdentityException if the data belong to another cluster or node
-	 * @throws StorageException if the database can't be reached, or lacks the tables
+	 * @throws StorageException if the database can't be reached, lacks the tables, or
+	 * lacks a journal that it needs
 	 */
 	public JdbcStorageFactory(DataSource dataSource, String cluster, NodeId node) {
+		this(dataSource, cluster, node, null);
+	}
+
+	/**
+	 * Opens the data of a node.
+	 * @param checkpoints delays the checkpoints of journals, or {@code null} for none
+	 */
+	JdbcStorageFactory(DataSource dataSource, String cluster, NodeId node, @Nullable Executor checkpoints) {
 		this.dataSource = dataSource;
 		H2Recovery.findLastCommitsOnce(dataSource);
 		this.dialect = dialectOf(dataSource);
 		Database database = database();
-		this.identity = CopyCheck.check(database, database.write("The node's identity can't be read",
-				(connection) -> IdentityTable.claim(connection, cluster, node, this.dialect)));
+		NodeIdentity stored = database.write("The node's identity can't be read",
+				(connection) -> IdentityTable.claim(connection, cluster, node, this.dialect));
+		this.identity = JournalRecovery.recoverAll(database, CopyCheck.check(database, stored));
+		this.checkpoints = this.dialect.takesJournal() ? checkpoints : null;
 		this.peers = new PeerTable(this::database);
 		if (this.dialect.weakness() != null) {
 			logger.warn("Decided entries may be lost in a crash: {}", this.dialect.weakness());
 		}
+		else if (checkpoints != null && !hasJournal()) {
+			logger.warn("The logs get no journal, because their database is not an embedded, unencrypted file of H2."
+					+ " Remove 'omnipaxos.storage.jdbc.journal'");
+		}
+	}
+
+	/**
+	 * Opens the data of a node, with a write-ahead journal for each log. Appends are then
+	 * synced to a file next to that of H2, and reach the tables within about a second.
+	 * They are as durable as without it, and several times faster.
+	 * <p>
+	 * After a crash, the database needs its journals, whichever way it is opened next.
+	 * Closing a log completes its tables, and deletes its journal. Any database other
+	 * than an embedded, unencrypted file of H2 is used without a journal, and with a
+	 * warning.
+	 * @see #JdbcStorageFactory(DataSource, String, NodeId)
+	 */
+	public static JdbcStorageFactory withJournal(DataSource dataSource, String cluster, NodeId node) {
+		return new JdbcStorageFactory(dataSource, cluster, node, Journal.AFTER_A_SECOND);
+	}
+
+	/** Returns whether the logs have a {@linkplain #withJournal journal}. */
+	public boolean hasJournal() {
+		return this.checkpoints != null;
 	}
 
 	private Database database() {
@@ -132,7 +171,7 @@ public final class JdbcStorageFactory implements StorageFactory {
 
 	@Override
 	public synchronized Storage open(String log) {
-		Storage opened = JdbcStorage.open(database(), this.identity, log, this.reads::closed);
+		Storage opened = JdbcStorage.open(database(), this.identity, log, this.checkpoints, this.reads::closed);
 		this.reads.opened();
 		return opened;
 	}

@@ -32,10 +32,6 @@ final class LogOwnership {
 		this.log = log;
 	}
 
-	String log() {
-		return this.log;
-	}
-
 	/**
 	 * Makes the caller the owner of a log.
 	 * @throws StorageException if the owner still exists

@@ -1,11 +1,15 @@
 package io.omnipaxos.storage.jdbc;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.JournaledHeader;
 import io.omnipaxos.storage.format.LogHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param owner session that writes the log, or {@code null} if there is none
  * @param writeCount number of writes so far, which shows a writer that lost its
  * connection whether the last write succeeded
- * @param header state of the log
+ * @param header state of the log in the tables
+ * @param journal generation of the {@link Journal} that may have later writes
  */
-record LogRow(int logId, String name, @Nullable String owner, long writeCount, LogHeader header) {
+record LogRow(int logId, String name, @Nullable String owner, long writeCount, LogHeader header, long journal) {
 
-	private static final String BY_NAME = "select log_id, owner, write_count, header from omnipaxos_log "
-			+ "where log_name = ? for update";
+	private static final String ALL = "select log_id, log_name, owner, write_count, header from omnipaxos_log";
+
+	private static final String BY_NAME = ALL + " where log_name = ? for update";
 
 	/** Finds or creates a log, and locks its row until the end of the transaction. */
 	static LogRow lock(Connection connection, String name) throws SQLException {
@@ -40,24 +46,35 @@ record LogRow(int logId, String name, @Nullable String owner, long writeCount, L
 	}
 
 	private static @Nullable LogRow find(Connection connection, String name) throws SQLException {
-		return Sql
-			.rows(connection, BY_NAME,
-					(row) -> new LogRow(row.getInt(1), name, row.getString(2), row.getLong(3),
-							LogHeader.of(row.getInt(1), name, row.getBytes(4))),
-					name)
-			.stream()
-			.findFirst()
-			.orElse(null);
+		return Sql.rows(connection, BY_NAME, (row) -> read(row, name), name).stream().findFirst().orElse(null);
+	}
+
+	private static LogRow read(ResultSet row, String name) throws SQLException {
+		JournaledHeader stored = JournaledHeader.of(row.getInt(1), name, row.getBytes(5));
+		return new LogRow(row.getInt(1), name, row.getString(3), row.getLong(4), stored.header(), stored.generation());
 	}
 
 	/** Returns the names of the logs that contain data. */
 	static Set<String> used(Connection connection) throws SQLException {
-		Set<String> names = new HashSet<>();
-		Sql.rows(connection, "select log_id, log_name, header from omnipaxos_log", (row) -> {
-			LogHeader header = LogHeader.of(row.getInt(1), row.getString(2), row.getBytes(3));
-			return header.state().acceptedIndex() > 0 && names.add(row.getString(2));
-		});
+		return Sql.rows(connection, ALL, (row) -> read(row, row.getString(2)))
+			.stream()
+			.filter((row) -> row.header().state().acceptedIndex() > 0)
+			.map(LogRow::name)
+			.collect(Collectors.toSet());
+	}
+
+	/** Returns the names of the logs that name a journal, and that nobody has open. */
+	static List<String> abandonedWithJournal(Connection connection, Dialect dialect) throws SQLException {
+		List<String> names = new ArrayList<>();
+		Sql.rows(connection, ALL,
+				(row) -> JournaledHeader.namesJournal(row.getBytes(5))
+						&& (row.getString(3) == null || !dialect.isAlive(connection, row.getString(3)))
+						&& names.add(row.getString(2)));
 		return names;
+	}
+
+	boolean namesJournal() {
+		return this.journal != JournaledHeader.NO_JOURNAL;
 	}
 
 	private static void create(Connection connection, String name) throws SQLException {
@@ -81,7 +98,7 @@ record LogRow(int logId, String name, @Nullable String owner, long writeCount, L
 	/** Stores the owner of the log. */
 	LogRow ownedBy(Connection connection, String session) throws SQLException {
 		Sql.change(connection, "update omnipaxos_log set owner = ? where log_id = ?", session, this.logId);
-		return new LogRow(this.logId, this.name, session, this.writeCount, this.header);
+		return new LogRow(this.logId, this.name, session, this.writeCount, this.header, this.journal);
 	}
 
 	/** Removes the owner of the log, if it is still the same. */
@@ -91,8 +108,8 @@ record LogRow(int logId, String name, @Nullable String owner, long writeCount, L
 	}
 
 	/** Returns this row after another write. */
-	LogRow written(LogHeader after) {
-		return new LogRow(this.logId, this.name, this.owner, this.writeCount + 1, after);
+	LogRow written(JournaledHeader after) {
+		return new LogRow(this.logId, this.name, this.owner, this.writeCount + 1, after.header(), after.generation());
 	}
 
 }

@@ -6,6 +6,7 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.JournaledHeader;
 import io.omnipaxos.storage.format.LogHeader;
 import io.omnipaxos.storage.format.WritePlan;
 import io.omnipaxos.storage.format.WritePlan.SnapshotChange;
@@ -61,10 +62,12 @@ final class LogWriter {
 
 	/**
 	 * Executes a plan. The data are on the disk when this method returns.
+	 * @param journal generation of the journal that the row names afterwards
 	 * @throws SQLException if it failed. If a new writer may succeed, this one
 	 * {@link #isLost() is lost}
 	 */
-	void write(WritePlan plan) throws SQLException {
+	void write(WritePlan plan, long journal) throws SQLException {
+		JournaledHeader after = new JournaledHeader(plan.after(), journal);
 		for (SnapshotChange change : plan.snapshots()) {
 			if (change instanceof SnapshotChange.DropAbove drop) {
 				sweepStaged(drop.number());
@@ -72,9 +75,9 @@ final class LogWriter {
 		}
 		transaction(() -> {
 			apply(plan);
-			update(plan.after());
+			update(after);
 		});
-		this.row = this.row.written(plan.after());
+		this.row = this.row.written(after);
 		// The tables have to shrink under any load. And a snapshot may have data that
 		// were erased, so it must not wait for further writes.
 		while (this.sweepingSnapshot || (this.sweeping && this.addedBytes >= Sweep.BYTES)) {
@@ -153,7 +156,7 @@ final class LogWriter {
 		}
 	}
 
-	private void update(LogHeader after) throws SQLException {
+	private void update(JournaledHeader after) throws SQLException {
 		int updated = Sql.change(this.connection, UPDATE, this.row.writeCount() + 1,
 				after.toBytes(this.row.logId(), this.row.name()), this.row.logId(), this.row.writeCount(),
 				this.row.owner());

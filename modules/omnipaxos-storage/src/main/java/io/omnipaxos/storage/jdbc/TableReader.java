@@ -9,6 +9,7 @@ import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.storage.format.EntryBlock;
 import io.omnipaxos.storage.format.EntryGatherer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a log with a connection for each read, so that reads and writes do not wait for
@@ -22,13 +23,16 @@ final class TableReader {
 
 	private final String what;
 
+	private final @Nullable Journal journal;
+
 	/**
 	 * Counts the starts and ends of writes that truncate the log, so it is odd while one
 	 * is running. A concurrent read may have returned entries that are being removed.
 	 */
 	private final AtomicLong cuts = new AtomicLong();
 
-	TableReader(Database database, LogRow row) {
+	TableReader(Database database, LogRow row, @Nullable Journal journal) {
+		this.journal = journal;
 		this.database = database;
 		this.logId = row.logId();
 		this.what = "Log %s can't be read".formatted(row.name());
@@ -45,11 +49,25 @@ final class TableReader {
 		}
 	}
 
+	/**
+	 * The journal is asked first, because its entries may move to the tables at any time.
+	 */
 	List<Entry> entries(long from, long to, long maxBytes) {
+		long cutsBefore = this.cuts.get();
+		List<EntryBlock> tail = (this.journal != null) ? this.journal.tail(from, to) : List.of();
+		boolean onlyTail = !tail.isEmpty() && tail.get(0).first() <= from;
+		EntryGatherer found = onlyTail ? new EntryGatherer(from, to, maxBytes) : fromTables(from, to, maxBytes);
+		if (onlyTail || (cutsBefore % 2 == 0 && this.cuts.get() == cutsBefore)) {
+			take(tail, found);
+		}
+		return found.entries();
+	}
+
+	private EntryGatherer fromTables(long from, long to, long maxBytes) {
 		return this.database.read(this.what, (connection) -> {
 			EntryGatherer wanted = new EntryGatherer(from, to, maxBytes);
 			gather(connection, wanted, to);
-			return wanted.entries();
+			return wanted;
 		});
 	}
 

@@ -24,6 +24,8 @@ final class CrashingLog implements AutoCloseable {
 
 	private final Path directory;
 
+	private final String settings;
+
 	private final Random random;
 
 	private final Connection application;
@@ -38,27 +40,49 @@ final class CrashingLog implements AutoCloseable {
 
 	private int crashes;
 
+	private int commits;
+
 	CrashingLog(Path directory, long seed, String settings) throws SQLException {
 		this.directory = directory;
+		this.settings = settings;
 		this.random = new Random(seed);
-		JdbcDataSource database = database(PowerCuts.newDatabase(directory.resolve("live"), this::crash) + settings);
+		JdbcDataSource database = H2.at(PowerCuts.newDatabase(directory.resolve("live"), this::crash) + settings);
 		this.application = database.getConnection();
 		Sql.change(this.application, "create table orders (id int primary key, note varchar)");
+		Sql.change(this.application, "create table commits as select 0 number");
 		Schemas.create(database, "h2");
 		this.storage = open(database);
 	}
 
-	/** Appends an entry after some commits of the application, which are not synced. */
-	void append(int entryBytes, int commitsBefore, Crash atEachSync) throws SQLException {
+	/** Makes commits of the application, of which a power cut may lose the last. */
+	void commit(int count, Crash atEachSync) throws SQLException {
 		this.crash = atEachSync;
-		for (int i = 0; i < commitsBefore; i++) {
+		this.application.setAutoCommit(false);
+		for (int i = 0; i < count; i++) {
 			Sql.change(this.application, "merge into orders values (?, ?)", this.random.nextInt(500),
 					"x".repeat(this.random.nextInt(60)));
+			Sql.change(this.application, "update commits set number = number + 1");
+			this.application.commit();
+			this.commits++;
 		}
+		this.application.setAutoCommit(true);
+		this.crash = Crash.NONE;
+	}
+
+	/** Appends an entry after some commits of the application. */
+	void append(int entryBytes, int commitsBefore, Crash atEachSync) throws SQLException {
+		commit(commitsBefore, atEachSync);
+		this.crash = atEachSync;
 		Entry entry = command(this.confirmed.size(), bytes(entryBytes, this.confirmed.size()));
 		this.storage.write(List.of(new Append(this.confirmed.size(), List.of(entry))));
 		this.confirmed.add(entry);
 		this.crash = Crash.NONE;
+	}
+
+	/** Closes the database, which H2 then compacts. */
+	void stop(Crash atEachSync) throws SQLException {
+		this.crash = atEachSync;
+		close();
 	}
 
 	Connection application() {
@@ -100,23 +124,25 @@ final class CrashingLog implements AutoCloseable {
 	}
 
 	private void check(String url) throws SQLException {
-		H2Recovery.findLastCommits(url);
-		JdbcDataSource database = database(url);
+		// The node searches for the last commits, and other programs don't.
+		if (this.random.nextBoolean()) {
+			H2Recovery.findLastCommits(url);
+		}
+		JdbcDataSource database = H2.at(url + this.settings);
 		try (Connection connection = database.getConnection(); Storage restarted = open(database)) {
 			Sql.rows(connection, "select note from orders", (row) -> row.getString(1));
+			int committed = Sql.row(connection, "select number from commits", (row) -> row.getInt(1));
+			if (committed < this.commits - 1) {
+				this.losses.add("commit %s: only %s commits".formatted(this.commits, committed));
+			}
 			List<Entry> found = restarted.entries(0, this.confirmed.size(), Long.MAX_VALUE);
 			if (!found.equals(this.confirmed)) {
 				this.losses.add("write %s: only %s entries".formatted(this.confirmed.size(), found.size()));
 			}
 			long end = restarted.load().acceptedIndex();
+			restarted.entries(this.confirmed.size(), end, Long.MAX_VALUE);
 			restarted.write(List.of(new Append(end, List.of(command(end)))));
 		}
-	}
-
-	private static JdbcDataSource database(String url) {
-		JdbcDataSource database = new JdbcDataSource();
-		database.setUrl(url);
-		return database;
 	}
 
 	private static Storage open(JdbcDataSource database) {

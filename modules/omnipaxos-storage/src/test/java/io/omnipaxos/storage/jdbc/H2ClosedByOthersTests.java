@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /**
  * An H2 file that a log shares with the application. H2 closes the whole database if one
- * of its sessions can't write, or is interrupted while it does.
+ * of its sessions can't write.
  */
 class H2ClosedByOthersTests {
 
@@ -72,17 +72,17 @@ class H2ClosedByOthersTests {
 	}
 
 	@Test
-	void aFileThatAnInterruptHasClosedStopsTheLog() throws Exception {
+	void anInterruptOfTheApplicationLeavesTheLogRunning() throws Exception {
 		try (Connection connection = this.pool.getConnection(); Statement statement = connection.createStatement()) {
+			Thread.currentThread().interrupt();
 			statement.execute("create table orders (content varbinary(200000))");
-			Thread interrupted = new Thread(() -> {
-				Thread.currentThread().interrupt();
-				assertThatExceptionOfType(SQLException.class).isThrownBy(() -> fill(connection));
-			});
-			interrupted.start();
-			interrupted.join();
 		}
-		assertStops();
+		finally {
+			assertThat(Thread.interrupted()).isTrue();
+		}
+		append(1);
+		assertThat(this.log.entries(0, 2, Long.MAX_VALUE)).hasSize(2);
+		this.log.close();
 	}
 
 	private static void fill(Connection connection) throws SQLException {

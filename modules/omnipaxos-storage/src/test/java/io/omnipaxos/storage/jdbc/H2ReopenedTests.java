@@ -90,6 +90,14 @@ class H2ReopenedTests {
 		}
 	}
 
+	@Test
+	void lookingForFormerLogsLeavesAPoolItsDriver() {
+		try (HikariDataSource pool = pool("sa")) {
+			assertThat(JdbcNodeData.ownerOfLogs(pool)).isEmpty();
+			assertThat(pool.getDriverClassName()).isNull();
+		}
+	}
+
 	private HikariDataSource pool(String user) {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl(url());

@@ -51,7 +51,7 @@ class StorageMoveTests {
 
 	private static String place(Storages kind, String where) {
 		return switch (kind) {
-			case H2 -> "jdbc:h2:file:" + Path.of(where).resolve("node");
+			case H2, H2_JOURNAL -> "jdbc:h2:file:" + Path.of(where).resolve("node");
 			case POSTGRESQL, MARIADB, MYSQL -> where;
 			case ROCKSDB -> "rocksdb:" + where;
 			case FILE, SHORT_FILES -> "file:" + where;
@@ -60,7 +60,7 @@ class StorageMoveTests {
 
 	private static String user(Storages kind) {
 		return switch (kind) {
-			case H2 -> "sa";
+			case H2, H2_JOURNAL -> "sa";
 			case POSTGRESQL -> Postgres.USER;
 			default -> "root";
 		};

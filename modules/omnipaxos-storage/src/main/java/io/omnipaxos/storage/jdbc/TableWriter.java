@@ -1,0 +1,113 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.EntryBlock;
+import io.omnipaxos.storage.format.JournaledHeader;
+import io.omnipaxos.storage.format.LogHeader;
+import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.format.WritePlan;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Owns a log, and writes its tables with one {@link LogWriter} after the other. Writes
+ * are numbered, so that the next connection shows whether the previous attempt succeeded.
+ * For one thread at a time.
+ */
+final class TableWriter {
+
+	private final Database database;
+
+	private final LogOwnership ownership;
+
+	private final @Nullable DatabaseFile file;
+
+	private final String failure;
+
+	private LogWriter writer;
+
+	/** Claims a log whose owner no longer exists, and creates the log if necessary. */
+	TableWriter(Database database, NodeIdentity identity, String log) {
+		this.database = database;
+		this.ownership = new LogOwnership(database, log);
+		this.writer = database.undisturbed(this.ownership::claim);
+		Path path = database.dialect().file();
+		this.file = (path != null) ? new DatabaseFile(path, identity, row().logId()) : null;
+		this.failure = "Log %s can't be written".formatted(log);
+	}
+
+	LogRow row() {
+		return this.writer.row();
+	}
+
+	/** Returns the file of the database, if this process writes it. */
+	@Nullable DatabaseFile file() {
+		return this.file;
+	}
+
+	/**
+	 * Executes a plan. The data are on the disk when this method returns.
+	 * @param journal generation of the journal that takes the next writes, or
+	 * {@link JournaledHeader#NO_JOURNAL}
+	 */
+	void write(WritePlan plan, long journal) {
+		long target = row().writeCount() + 1;
+		if (this.file != null) {
+			this.file.checkIsThere();
+		}
+		this.database.patiently(this.failure, () -> {
+			attempt(plan, journal, target);
+			return target;
+		});
+		if (this.file != null) {
+			this.file.note(target, 0, plan.after().state());
+		}
+	}
+
+	/** Writes the plan, unless a previous attempt has succeeded without confirmation. */
+	private void attempt(WritePlan plan, long journal, long target) throws SQLException {
+		if (this.writer.isLost()) {
+			this.writer = this.ownership.reclaim();
+			if (this.file != null) {
+				this.file.reopened();
+			}
+		}
+		long count = row().writeCount();
+		if (count == target) {
+			this.writer.force();
+		}
+		else if (count == target - 1) {
+			this.writer.write(plan, journal);
+		}
+		else {
+			throw new StorageException(
+					"%s: write %s was expected, and %s was found".formatted(this.failure, target, count), null);
+		}
+	}
+
+	/**
+	 * Stores what a journal has, and that the tables are complete again.
+	 * @param blocks entries after the end of the tables
+	 * @param after the latest header
+	 */
+	void checkpoint(List<EntryBlock> blocks, LogHeader after) {
+		List<Entry> entries = new ArrayList<>();
+		blocks.forEach((block) -> entries.addAll(block.before(block.end())));
+		long end = row().header().state().acceptedIndex();
+		write(new WritePlan(0, WritePlan.NOWHERE, end, entries, List.of(), after, null), JournaledHeader.NO_JOURNAL);
+	}
+
+	/** Releases the ownership of the log, and returns the connection. */
+	void close() {
+		this.writer.release();
+		if (this.file != null) {
+			this.file.close();
+		}
+	}
+
+}

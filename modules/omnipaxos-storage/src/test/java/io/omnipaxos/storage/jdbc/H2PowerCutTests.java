@@ -1,0 +1,79 @@
+package io.omnipaxos.storage.jdbc;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+
+import io.omnipaxos.storage.jdbc.CrashingLog.Crash;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Opens the files that a crash before each sync would leave. */
+class H2PowerCutTests {
+
+	private static final long SEED = Long.getLong("omnipaxos.h2.seed", 1);
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void aPowerCutDamagesNothing() throws Exception {
+		aCrashAtAnySyncDamagesNothing(Crash.POWER_CUT, 8000, 6, "");
+	}
+
+	/** Without a retention time, H2 reuses space as early as it may. */
+	@ParameterizedTest
+	@Tag("full")
+	@CsvSource({ "POWER_CUT, 30, 20, ;RETENTION_TIME=0", "POWER_CUT, 1000, 20, ''", "POWER_CUT, 1000000, 4, ''",
+			"POWER_CUT, 8000, 10, ;CIPHER=AES", "KILL, 8000, 20, ;RETENTION_TIME=0" })
+	void aCrashAtAnySyncDamagesNothing(Crash crash, int entryBytes, int writes, String settings) throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, settings)) {
+			for (int i = 0; i < writes; i++) {
+				log.append(entryBytes, i % 4, crash);
+			}
+			log.stop(crash);
+
+			assertThat(log.crashes()).isGreaterThan(2 * writes);
+			assertThat(log.losses()).as("seed " + SEED).isEmpty();
+		}
+	}
+
+	@Test
+	void aCommitOfTheApplicationCostsOneSync() throws Exception {
+		try (CrashingLog log = new CrashingLog(this.directory, SEED, ";REUSE_SPACE=FALSE")) {
+			log.commit(5, Crash.KILL);
+
+			assertThat(log.crashes()).isEqualTo(5);
+			assertThat(log.losses()).isEmpty();
+		}
+	}
+
+	/** That commit would store a part of the log's transaction. */
+	@Test
+	void aCommitOfTheApplicationWaitsUpToASecondForATransactionOfTheLog() throws Exception {
+		try (Connection application = H2.inFile(this.directory, "").getConnection()) {
+			Dialect dialect = Dialect.of(application);
+			dialect.makeDurable(application);
+			FutureTask<Integer> commit = new FutureTask<>(
+					() -> Sql.change(application, "create table orders (id int)"));
+			long begun = System.nanoTime();
+
+			dialect.writing(() -> {
+				new Thread(commit).start();
+				await().until(commit::isDone);
+				return commit;
+			});
+
+			assertThat(commit.get()).isZero();
+			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
+		}
+	}
+
+}
