@@ -10,7 +10,7 @@
 
 	<artifactId>omnipaxos-support</artifactId>
 	<name>OmniPaxos Support</name>
-	<description>What the storages and the log both need, and the protocol does not: threads, and the types of shared databases and of copies. Nothing here is for applications.</description>
+	<description>What the storages and the log both need, and the protocol does not: threads, the protection of H2, and the types of shared databases and of copies. Nothing here is for applications.</description>
 
 	<properties>
 		<!-- All of it is internal, and a public repository asks for Javadoc all the same. -->

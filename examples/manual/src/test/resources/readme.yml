@@ -5,6 +5,7 @@ omnipaxos:
   server.pid: 2
   peer-address: http://127.0.0.1:808{pid}
   storage.type: jdbc
+  storage.jdbc.journal: true
 spring.datasource.url: jdbc:h2:file:./data/node-${omnipaxos.server.pid}
 server:
   address: 127.0.0.1

@@ -33,6 +33,7 @@ final class NodeProcess {
 		this.command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.toString(), "--node=" + pid,
 				"--kv.data-dir=" + directory.toAbsolutePath(), "--kv.timeout=2s",
+				"--omnipaxos.storage.jdbc.journal=true",
 				"--omnipaxos.cluster.nodes=" + IntStream.rangeClosed(1, links.size())
 					.mapToObj(String::valueOf)
 					.collect(Collectors.joining(","))));

@@ -160,7 +160,8 @@ class ModuleRulesTests {
 	/**
 	 * Public types in an internal package are for the neighbouring packages. Modules that
 	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
-	 * Every feature may ask for the releases in its cluster, for threads, safe text and the protection of H2.
+	 * Every feature may ask for the releases in its cluster, for threads, safe text and
+	 * the protection of H2.
 	 */
 	@ParameterizedTest
 	@MethodSource("modules")
@@ -259,7 +260,8 @@ class ModuleRulesTests {
 	void onePackageKnowsTheInternalsOfH2(String module) {
 		noClasses().that()
 			.resideOutsideOfPackage(H2)
-			.should(dependOnClassesThat(resideInAnyPackage("org.h2..").and(resideOutsideOfPackages("org.h2", "org.h2.api", "org.h2.jdbcx"))))
+			.should(dependOnClassesThat(resideInAnyPackage("org.h2..")
+				.and(resideOutsideOfPackages("org.h2", "org.h2.api", "org.h2.jdbcx"))))
 			.check(Project.classesOf(module));
 	}
 

@@ -45,7 +45,8 @@ public @interface OnLeader {
 
 	/**
 	 * Whether to interrupt the method when the role is lost. An interrupt closes files
-	 * that the thread uses, and those of an embedded H2 database for all of its users.
+	 * that the thread uses. That includes an embedded H2 database, unless it has the logs
+	 * or a projection.
 	 */
 	boolean interrupt() default false;
 

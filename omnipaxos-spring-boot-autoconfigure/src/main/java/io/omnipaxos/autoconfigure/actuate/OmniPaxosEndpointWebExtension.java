@@ -19,21 +19,29 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = OmniPaxosEndpoint.class)
 class OmniPaxosEndpointWebExtension {
 
+	private static final String JOURNAL = ". The previous release can't read the journal of H2, which a crash leaves behind."
+			+ " Before you go back, restart each node without 'omnipaxos.storage.jdbc.journal',"
+			+ " or make sure that it stops cleanly";
+
 	private final OmniPaxosEndpoint endpoint;
 
 	private final OmniPaxosNode node;
 
-	OmniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
+	private final boolean journal;
+
+	OmniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node, boolean journal) {
 		this.endpoint = endpoint;
 		this.node = node;
+		this.journal = journal;
 	}
 
 	@ReadOperation
 	public Description omniPaxos() {
 		FormatLevel format = this.node.logs().stream().map(FormatLevel::of).findFirst().orElseGet(FormatLevel::new);
 		OptionalInt level = format.stored();
-		return new Description(this.endpoint.omniPaxos(), new Format(level.isPresent() ? level.getAsInt() : null,
-				FormatLevel.NEWEST, format.allowsRollback(), format.describe()));
+		return new Description(this.endpoint.omniPaxos(),
+				new Format(level.isPresent() ? level.getAsInt() : null, FormatLevel.NEWEST,
+						format.allowsRollback() && !this.journal, format.describe() + (this.journal ? JOURNAL : "")));
 	}
 
 	record Description(@JsonUnwrapped NodeDescriptor node, Format format) implements OperationResponseBody {

@@ -75,6 +75,9 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 	DatabaseFormation omniPaxosFormation(OmniPaxosProperties properties, OmniPaxosJdbcProperties jdbc,
 			@OmniPaxosDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,
 			ObjectProvider<DataSourcePoolMetadataProvider> pools, Environment environment, ListableBeanFactory beans) {
+		if (jdbc.isJournal()) {
+			logger.warn("'omnipaxos.storage.jdbc.journal' has no effect in the mode 'database'. Remove it");
+		}
 		checkSettings(properties);
 		DataSource dataSource = qualified.getIfAvailable(dataSources::getObject);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();

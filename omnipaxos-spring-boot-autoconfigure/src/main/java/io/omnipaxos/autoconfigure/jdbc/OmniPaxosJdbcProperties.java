@@ -21,8 +21,9 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 	private @Nullable String url;
 
 	/**
-	 * Whether logs in an embedded H2 database sync their appends to a write-ahead journal,
-	 * which is several times faster. After a crash, the file of H2 needs the journals next to it.
+	 * Whether logs in an embedded H2 database sync their appends to a write-ahead
+	 * journal, which is several times faster. After a crash, the file of H2 needs the
+	 * journals next to it.
 	 */
 	private boolean journal;
 

@@ -73,7 +73,8 @@ public final class OmniPaxosJdbcStorageAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(StorageFactory.class)
 	JdbcStorageFactory omniPaxosStorageFactory(@OmniPaxosDataSource ObjectProvider<DataSource> qualified,
-			ObjectProvider<DataSource> dataSources, OmniPaxosProperties properties, OmniPaxosConfig config, OmniPaxosJdbcProperties jdbc) {
+			ObjectProvider<DataSource> dataSources, OmniPaxosProperties properties, OmniPaxosConfig config,
+			OmniPaxosJdbcProperties jdbc) {
 		DataSource dataSource = dataSource(qualified, dataSources);
 		String cluster = properties.cluster().name();
 		return jdbc.isJournal() ? JdbcStorageFactory.withJournal(dataSource, cluster, config.server().pid())

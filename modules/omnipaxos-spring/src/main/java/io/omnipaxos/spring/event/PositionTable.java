@@ -166,7 +166,8 @@ final class PositionTable {
 		if (server == Server.H2) {
 			try {
 				this.jdbc.execute("SET WRITE_DELAY 0");
-				// That setting also ends H2's housekeeping, so the file would grow with each commit.
+				// That setting also ends H2's housekeeping, so the file would grow with
+				// each commit.
 				this.jdbc.execute((ConnectionCallback<Boolean>) (connection) -> EmbeddedH2.protect(connection) != null);
 			}
 			catch (DataAccessException ex) {
