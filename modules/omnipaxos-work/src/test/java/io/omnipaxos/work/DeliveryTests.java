@@ -120,7 +120,7 @@ class DeliveryTests {
 		assertThat(answer(work.send("kept", "part", "many", "a"))).isTrue();
 		assertThat(answer(work.send("kept", "part", 2, "b"))).isTrue();
 		answer(work.answer("kept", "go", true));
-		assertThat(cluster.await("kept", "part#1").reason()).contains("many", "answer 'part#1'");
+		assertThat(cluster.await("kept", "part#1").reason()).contains("Integer", "answer 'part#1'");
 		assertThat(answer(work.answer("kept", "part#1", "more"))).isFalse();
 		assertThat(answer(work.answer("kept", "part#1", 1))).isTrue();
 		assertThat(answer(work.result("kept", String.class))).isEqualTo("1 2");
@@ -178,7 +178,7 @@ class DeliveryTests {
 		cluster.await("early", "go");
 		answer(cluster.work(0).answer("early", "format", "huge"));
 		answer(cluster.work(0).answer("early", "go", true));
-		assertThat(cluster.await("early", "format").reason()).contains("huge");
+		assertThat(cluster.await("early", "format").reason()).contains("Size");
 
 		cluster.pass(OVER_A_DAY);
 		assertThat(answer(cluster.work(0).result("early", String.class))).isEqualTo("none");
