@@ -19,9 +19,9 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = OmniPaxosEndpoint.class)
 class OmniPaxosEndpointWebExtension {
 
-	private static final String JOURNAL = ". The previous release can't read the journal of H2, which a crash leaves behind."
-			+ " Before you go back, restart each node without 'omnipaxos.storage.jdbc.journal',"
-			+ " or make sure that it stops cleanly";
+	private static final String JOURNAL = ". The previous release can't read the journal of H2,"
+			+ " which a crash leaves behind. Before you go back, restart each node without"
+			+ " 'omnipaxos.storage.jdbc.journal', or make sure that it stops cleanly";
 
 	private final OmniPaxosEndpoint endpoint;
 

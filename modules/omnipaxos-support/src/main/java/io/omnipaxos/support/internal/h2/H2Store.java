@@ -14,7 +14,9 @@ import java.util.Iterator;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.omnipaxos.support.internal.threads.CalmThreads;
+import org.h2.engine.Constants;
 import org.h2.engine.Database;
+import org.h2.engine.DbSettings;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * a file system, needs a prefix in the URL, and would lock out connections without it.
  */
 final class H2Store {
+
+	/** The build of H2 2.5.252. */
+	private static final int MOVES_SAFELY = 252;
 
 	private final Database database;
 
@@ -92,6 +97,7 @@ final class H2Store {
 	StoreLock protect() throws SQLException, ReflectiveOperationException {
 		StoreLock wrapped = wrapLock();
 		if (!hasChannels()) {
+			preventUnsafeMoves();
 			try (CalmThreads threads = new CalmThreads()) {
 				threads.callInAnyCase(() -> {
 					this.store.executeFilestoreOperation(() -> takeOver(wrapped));
@@ -111,6 +117,16 @@ final class H2Store {
 				this.lock.set(this.store, new StoreLock((ReentrantLock) this.lock.get(this.store)));
 			}
 			return (StoreLock) this.lock.get(this.store);
+		}
+	}
+
+	/**
+	 * When H2 closes a file, it moves chunks together. Earlier versions may then
+	 * overwrite the original of a chunk before any commit names the copy.
+	 */
+	private void preventUnsafeMoves() throws ReflectiveOperationException {
+		if (field(Constants.class, "BUILD_ID", int.class).getInt(null) < MOVES_SAFELY) {
+			field(DbSettings.class, "maxCompactTime", int.class).setInt(this.database.getSettings(), 0);
 		}
 	}
 
@@ -143,11 +159,23 @@ final class H2Store {
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
 		FileChannel own = (FileChannel) this.channel.get(this.file);
 		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
-				space::committed);
+				space::committed, () -> unwrapIfEncrypted(own));
 		CalmThreads threads = new CalmThreads();
 		this.channel.set(this.file, new UninterruptibleChannel(ordered, openPlain(own), threads));
 		if (this.encrypted.get(this.file) instanceof FileChannel forBackups) {
 			this.encrypted.set(this.file, new UninterruptibleChannel(forBackups, null, threads));
+		}
+	}
+
+	/** {@code SHUTDOWN COMPACT} takes the key from H2's own channel. */
+	private void unwrapIfEncrypted(FileChannel own) {
+		try {
+			if (isEncrypted()) {
+				this.channel.set(this.file, own);
+			}
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
 		}
 	}
 

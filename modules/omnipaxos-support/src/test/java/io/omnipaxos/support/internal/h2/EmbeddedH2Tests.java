@@ -46,6 +46,19 @@ class EmbeddedH2Tests {
 		assertThat(content.contains("secret")).isEqualTo(settings.isEmpty());
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "", ";CIPHER=AES" })
+	void aShutdownCompactsTheFile(String settings) throws Exception {
+		try (Connection connection = open(settings + ";REUSE_SPACE=FALSE");
+				Statement sql = connection.createStatement()) {
+			EmbeddedH2.protect(connection);
+			sql.execute("create table orders as select x, space(1000) note from system_range(1, 500)");
+			sql.execute("delete from orders where x > 1");
+			sql.execute("shutdown compact");
+		}
+		assertThat(Files.size(this.directory.resolve("shop.mv.db"))).isLessThan(100_000);
+	}
+
 	@Test
 	void theHolderOfTheStoreLockGetsItsInterruptBackAtTheEnd() {
 		StoreLock lock = new StoreLock(new ReentrantLock());
