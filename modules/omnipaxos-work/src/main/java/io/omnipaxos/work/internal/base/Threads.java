@@ -98,8 +98,8 @@ public final class Threads {
 	}
 
 	/** Starts a further thread for the step that calls this. */
-	public Thread startHelper(Runnable task) {
-		return start(this.factories.helpers(), task);
+	public Thread startHelper(boolean mayBeVirtual, Runnable task) {
+		return start((mayBeVirtual ? this.factories : this.platform).helpers(), task);
 	}
 
 	/**

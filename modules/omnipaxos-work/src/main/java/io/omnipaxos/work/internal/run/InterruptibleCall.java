@@ -1,5 +1,7 @@
 package io.omnipaxos.work.internal.run;
 
+import java.net.SocketException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.work.internal.Claimant;
 import io.omnipaxos.work.internal.PlainCommits;
+import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Pauses;
 import io.omnipaxos.work.internal.run.Unwind.Why;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,11 @@ final class InterruptibleCall {
 
 	private final Claimant claimant = Claimant.current();
 
+	private final OrphanedStatements orphans;
+
+	/** It gets a platform thread instead of a virtual one. */
+	private final boolean diverted;
+
 	private boolean released;
 
 	/** The thread that runs the code of the step, while it does. */
@@ -59,8 +67,11 @@ final class InterruptibleCall {
 	/** The step was interrupted, and its result will not be used. */
 	private volatile boolean abandoned;
 
-	/** Its interrupt waits for a statement, so it still needs its share of the pool. */
-	private volatile boolean postponed;
+	/** It may finish its statement, so it still needs its share of the pool. */
+	private volatile boolean keepsConnection;
+
+	/** Its interrupt has met no statement, but would leave the next one behind. */
+	private volatile boolean mayOrphan;
 
 	InterruptibleCall(Journal journal, Branch branch, String name, String key, @Nullable Duration timeout,
 			@Nullable StepTransaction transaction, Runnable release) {
@@ -71,6 +82,8 @@ final class InterruptibleCall {
 		this.timeout = timeout;
 		this.transaction = transaction;
 		this.release = release;
+		this.orphans = journal.host.runs().orphans;
+		this.diverted = this.orphans.needsPlatformThread(journal.work.method());
 	}
 
 	/** Calls the step once its previous attempt has ended, and returns its JSON. */
@@ -79,7 +92,7 @@ final class InterruptibleCall {
 		if (previous != null && !await(previous, Objects.requireNonNullElse(this.timeout, GRACE))) {
 			throw new TimeoutException("The previous attempt has timed out, and is still running on this node");
 		}
-		return (this.timeout != null || this.branch.lost != null)
+		return (this.timeout != null || this.branch.lost != null || (this.diverted && isJob()))
 				? callWithin(Objects.requireNonNullElse(this.timeout, Pauses.LONGEST), step) : callInterruptibly(step);
 	}
 
@@ -93,7 +106,17 @@ final class InterruptibleCall {
 			if (this.transaction == null) {
 				checkInterrupt();
 			}
+			if (!this.abandoned) {
+				this.orphans.forget(this.key);
+			}
 			return json;
+		}
+		catch (Exception ex) {
+			if (this.mayOrphan && Failure.isCausedBy(ex, SQLException.class)
+					&& Failure.isCausedBy(ex, SocketException.class)) {
+				this.orphans.tryAdd(this.journal.work.method(), this.key);
+			}
+			throw ex;
 		}
 		finally {
 			setCaller(null);
@@ -136,9 +159,12 @@ final class InterruptibleCall {
 		if (thread == null) {
 			return;
 		}
-		this.postponed = this.journal.host.setup().threads.areVirtual() && PlainCommits.isInStatement(thread)
-				&& !this.journal.host.runs().orphans.tryAdd(System.nanoTime());
-		if (this.postponed) {
+		if (this.journal.host.setup().threads.areVirtual()) {
+			boolean inStatement = PlainCommits.isInStatement(thread);
+			this.mayOrphan = !inStatement;
+			this.keepsConnection = inStatement && !this.orphans.tryAdd(this.journal.work.method(), this.key);
+		}
+		if (this.keepsConnection && !this.diverted) {
 			DaemonThread.after(POLL.toMillis(), TimeUnit.MILLISECONDS).execute(() -> interruptSoon(target));
 		}
 		else {
@@ -150,7 +176,7 @@ final class InterruptibleCall {
 	 * Hung jobs would otherwise keep their locks, and all connections from other jobs.
 	 */
 	void abort() {
-		if ((this.transaction != null) ? this.transaction.abort() : !this.postponed) {
+		if ((this.transaction != null) ? this.transaction.abort() : !this.keepsConnection) {
 			release();
 		}
 	}
@@ -203,7 +229,7 @@ final class InterruptibleCall {
 		linger(result);
 		boolean committing = this.transaction != null && !this.transaction.abandon();
 		interruptSoon(() -> thread);
-		if (this.postponed) {
+		if (this.keepsConnection || this.diverted) {
 			// The interrupt would have closed the connection of an open transaction.
 			commits.forbid(thread);
 		}
@@ -272,7 +298,7 @@ final class InterruptibleCall {
 	private Thread start(Branch own, PlainCommits commits, Callable<@Nullable String> step,
 			CompletableFuture<@Nullable String> result) {
 		Map<String, String> context = MDC.getCopyOfContextMap();
-		return this.journal.host.setup().threads.startHelper(() -> {
+		return this.journal.host.setup().threads.startHelper(!this.diverted, () -> {
 			this.journal.use(own);
 			this.claimant.bind();
 			commits.bind();

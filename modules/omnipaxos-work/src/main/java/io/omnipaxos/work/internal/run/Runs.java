@@ -34,7 +34,7 @@ public final class Runs {
 	/** Absent without a connection pool that tells its demand. */
 	public volatile @Nullable PoolShare pool;
 
-	final OrphanedStatements orphans = new OrphanedStatements();
+	final OrphanedStatements orphans = new OrphanedStatements(System::nanoTime);
 
 	final RetryWarnings retryWarnings = new RetryWarnings();
 
