@@ -88,8 +88,8 @@ public final class JdbcStorageFactory implements StorageFactory {
 			logger.warn("Decided entries may be lost in a crash: {}", this.dialect.weakness());
 		}
 		else if (checkpoints != null && !hasJournal()) {
-			logger.warn("The logs get no journal, because their database is not an embedded, unencrypted file of H2."
-					+ " Remove 'omnipaxos.storage.jdbc.journal'");
+			logger.warn("The logs get no journal, because that needs an embedded, unencrypted file of a supported"
+					+ " version of H2. Remove 'omnipaxos.storage.jdbc.journal'");
 		}
 	}
 

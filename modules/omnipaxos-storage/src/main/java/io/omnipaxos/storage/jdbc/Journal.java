@@ -127,7 +127,7 @@ final class Journal {
 		}
 		try {
 			if (this.file == null) {
-				this.file = JournalFile.create(this.path);
+				this.file = JournalFile.create(this.path, this.database.path());
 			}
 			long generation = this.file.begin();
 			this.checkpoints.execute(() -> end(generation));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * A file of fixed size with the writes that are not in the tables yet. It is reused for
  * one generation after the other. Each record starts with the random number of its
  * generation, and the first one is empty. So the file proves that it belongs to the
- * tables even before it has a write.
+ * tables even before it has a write. The last record is followed by the complement of
+ * that number.
  * <p>
  * The file is locked, because H2 releases its own lock after a failure. Interrupts don't
  * close it. For one thread at a time.
@@ -77,10 +79,12 @@ final class JournalFile implements Closeable {
 
 	/**
 	 * Creates a file of zeros, so that later writes need neither space nor new metadata.
+	 * It gets the permissions of its database.
 	 */
-	static JournalFile create(Path path) throws IOException {
+	static JournalFile create(Path path, Path database) throws IOException {
 		Disk.delete(path);
 		try (FileOutputStream out = new FileOutputStream(path.toFile())) {
+			copyPermissions(database, path);
 			byte[] zeros = new byte[FILL_BYTES];
 			for (int filled = 0; filled < BYTES; filled += FILL_BYTES) {
 				out.write(zeros);
@@ -91,6 +95,13 @@ final class JournalFile implements Closeable {
 		return new JournalFile(path);
 	}
 
+	private static void copyPermissions(Path from, Path to) throws IOException {
+		if (from.getFileSystem().supportedFileAttributeViews().contains("posix")
+				&& !Files.getPosixFilePermissions(from).equals(Files.getPosixFilePermissions(to))) {
+			Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+		}
+	}
+
 	/**
 	 * Drops all records, and returns the number of the next generation, which is not
 	 * zero.
@@ -98,7 +109,6 @@ final class JournalFile implements Closeable {
 	long begin() throws IOException {
 		this.generation = generations.nextLong() | 1;
 		this.position = 0;
-		this.file.seek(0);
 		append(new Write(Payload.EMPTY, Payload.EMPTY));
 		return this.generation;
 	}
@@ -107,14 +117,16 @@ final class JournalFile implements Closeable {
 	 * Writes a record to the disk. Returns {@code false} if the file has no room for it.
 	 */
 	boolean append(Write write) throws IOException {
-		if (write.length() > BYTES - this.position) {
+		if (write.length() + Long.BYTES > BYTES - this.position) {
 			return false;
 		}
 		this.presence.check(this.path);
-		ByteBuffer record = ByteBuffer.allocate(write.length()).putLong(this.generation).putInt(0);
+		ByteBuffer record = ByteBuffer.allocate(write.length() + Long.BYTES).putLong(this.generation).putInt(0);
 		record.putInt(write.header().size()).putInt(write.block().size());
 		record.put(write.header().array()).put(write.block().array());
-		this.file.write(record.putInt(CHECKSUM_AT, checksum(record)).array());
+		record.putInt(CHECKSUM_AT, checksum(record.slice(0, write.length()))).putLong(~this.generation);
+		this.file.seek(this.position);
+		this.file.write(record.array());
 		this.position += write.length();
 		return true;
 	}
@@ -144,8 +156,9 @@ final class JournalFile implements Closeable {
 		if (writes.isEmpty()) {
 			throw new LostException("is damaged, or is from another database or another moment");
 		}
-		if (end + CONTENT_AT <= BYTES && all.getLong(end) == wanted) {
-			logger.warn("The last write in {} is incomplete, as after a power cut", this.path);
+		if (all.getLong(end) != ~wanted) {
+			logger.warn("The end of {} is incomplete. After a power cut, that loses no confirmed write. Otherwise, the"
+					+ " file is damaged: treat this node's storage as lost", this.path);
 		}
 		return writes.subList(1, writes.size());
 	}

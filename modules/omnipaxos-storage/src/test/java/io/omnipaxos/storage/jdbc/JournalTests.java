@@ -3,6 +3,7 @@ package io.omnipaxos.storage.jdbc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -202,6 +203,16 @@ class JournalTests {
 			.withMessageContaining("a table is missing");
 		this.log.close();
 		assertIsComplete(this.live);
+	}
+
+	@Test
+	void theJournalIsAsPrivateAsItsDatabase() throws Exception {
+		Files.setPosixFilePermissions(this.live.resolve("node.mv.db"), PosixFilePermissions.fromString("rw-------"));
+
+		append(1, 100);
+
+		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.live.resolve(JOURNAL))))
+			.isEqualTo("rw-------");
 	}
 
 	@Test

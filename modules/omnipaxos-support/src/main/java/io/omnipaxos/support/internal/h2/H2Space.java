@@ -26,9 +26,9 @@ final class H2Space {
 
 	private static final Logger logger = LoggerFactory.getLogger(H2Space.class);
 
-	private static final int BYTES_PER_ROUND = 256 << 10;
+	private static final int BYTES_PER_ROUND = 128 << 10;
 
-	private static final int ROUNDS_PER_COMPACTION = 8;
+	private static final int ROUNDS_PER_COMPACTION = 16;
 
 	/** Pages are moved while less than this part of all chunks is in use. */
 	private static final int FILL_PERCENT = 50;
@@ -42,12 +42,15 @@ final class H2Space {
 	/** H2 holds this lock while it writes a commit. */
 	private final ReentrantLock lock;
 
+	private final BusySessions readers;
+
 	private final AtomicLong written = new AtomicLong();
 
 	/** Guarded by the lock of the store. */
 	private long rounds;
 
-	H2Space(Database database, ReentrantLock lock) {
+	H2Space(Database database, ReentrantLock lock, BusySessions readers) {
+		this.readers = readers;
 		this.lock = lock;
 		this.database = database;
 		this.store = database.getStore().getMvStore();
@@ -74,10 +77,11 @@ final class H2Space {
 		try {
 			this.written.set(0);
 			if (!this.store.isClosed() && isAllowed(sessions)) {
-				round();
+				long version = this.store.getCurrentVersion();
+				round(Math.toIntExact(version - this.readers.oldestVersion(sessions, version)));
 			}
 		}
-		catch (RuntimeException ex) {
+		catch (IllegalAccessException | RuntimeException ex) {
 			logger.warn("Can't reclaim space in {}", this.database.getName(), ex);
 		}
 		finally {
@@ -97,10 +101,11 @@ final class H2Space {
 				&& Arrays.stream(sessions).noneMatch(SessionLocal::isLazyQueryExecution);
 	}
 
-	/** No commit can run meanwhile, so none sees the changed setting. */
-	private void round() {
+	/** No commit can run meanwhile, so none sees the changed settings. */
+	private void round(int versionsInUse) {
 		int retention = this.store.getRetentionTime();
 		this.store.setRetentionTime(0);
+		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP + versionsInUse);
 		try {
 			this.store.getFileStore().dropUnusedChunks();
 			if (++this.rounds % ROUNDS_PER_COMPACTION == 0) {
@@ -109,6 +114,7 @@ final class H2Space {
 		}
 		finally {
 			this.store.setRetentionTime(retention);
+			this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
 		}
 	}
 

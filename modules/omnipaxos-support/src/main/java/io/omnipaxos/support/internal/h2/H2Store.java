@@ -17,6 +17,7 @@ import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.engine.Constants;
 import org.h2.engine.Database;
 import org.h2.engine.DbSettings;
+import org.h2.engine.Session;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
@@ -49,6 +50,8 @@ final class H2Store {
 	private final Field encrypted = field(SingleFileStore.class, "originalFileChannel", FileChannel.class);
 
 	private final Field lock = field(MVStore.class, "storeLock", ReentrantLock.class);
+
+	private final Field sessionLock = field(Session.class, "lock", ReentrantLock.class);
 
 	private final Field deadChunks = field(FileStore.class, "deadChunks", Deque.class);
 
@@ -139,7 +142,8 @@ final class H2Store {
 		try {
 			if (!hasChannels()) {
 				nameLastCommit();
-				wrapChannels(new H2Space(this.database, wrapped));
+				wrapChannels(new H2Space(this.database, wrapped,
+						new BusySessions(this.sessionLock, this.store.getCurrentVersion())));
 				dropOverwrittenChunks();
 			}
 		}

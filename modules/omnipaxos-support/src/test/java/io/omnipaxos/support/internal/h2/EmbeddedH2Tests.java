@@ -12,6 +12,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.locks.ReentrantLock;
 
+import org.h2.engine.SessionLocal;
+import org.h2.index.Cursor;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.table.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +61,31 @@ class EmbeddedH2Tests {
 			sql.execute("shutdown compact");
 		}
 		assertThat(Files.size(this.directory.resolve("shop.mv.db"))).isLessThan(100_000);
+	}
+
+	/** That is how H2 analyses a table after a commit. */
+	@Test
+	void aBusySessionReadsAVersionThatItHasNotRegistered() throws Exception {
+		try (Connection reader = open(""); Connection writer = open(""); Statement sql = writer.createStatement()) {
+			EmbeddedH2.protect(writer);
+			sql.execute("create table orders as select x, space(8000) note from system_range(1, 50)");
+			SessionLocal session = (SessionLocal) reader.unwrap(JdbcConnection.class).getSession();
+			Table orders = session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS");
+			session.lock();
+			try {
+				Cursor rows = orders.getScanIndex(session).find(session, null, null, false);
+				for (int i = 0; i < 20; i++) {
+					sql.execute("update orders set x = x + 1");
+				}
+				for (int row = 1; row <= 50; row++) {
+					assertThat(rows.next()).isTrue();
+					assertThat(rows.get().getValue(0).getInt()).isEqualTo(row);
+				}
+			}
+			finally {
+				session.unlock();
+			}
+		}
 	}
 
 	@Test
