@@ -20,7 +20,6 @@ import io.omnipaxos.node.state.StateEntry.Submission;
 import io.omnipaxos.node.state.StateEntry.TimeReset;
 import io.omnipaxos.node.state.StateEntryCodec.UnknownToThisVersionException;
 import io.omnipaxos.node.state.internal.FewEvents;
-import io.omnipaxos.objects.internal.shape.RedactedException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
@@ -382,8 +381,7 @@ final class StateMachine<S> {
 
 	private static UnknownToThisVersionException unreadable(String command, IllegalArgumentException reason) {
 		String what = "a command '%s' that this node can't read (%s)".formatted(command, reason.getMessage());
-		boolean refused = reason.getCause() instanceof RedactedException cause
-				&& cause.replaces(ValueInstantiationException.class);
+		boolean refused = reason.getCause() instanceof ValueInstantiationException;
 		return new UnknownToThisVersionException(what,
 				refused ? "which its own constructor rejects now. A constructor must not check values that change, such"
 						+ " as the time" : UnknownToThisVersionException.UPGRADE,

@@ -129,8 +129,7 @@ final class RetryingListener<T> {
 			catch (RuntimeException ex) {
 				if (this.waiting == null) {
 					// A codec of the application may use Jackson, too.
-					RuntimeException cause = (ex instanceof JacksonException json)
-							? JsonFailures.unreadable("an entry", json) : ex;
+					RuntimeException cause = (ex instanceof JacksonException json) ? JsonFailures.redacted(json) : ex;
 					String reason = "entry %s of log %s can't be read by this version of the application: %s"
 						.formatted(position, this.log, cause.getMessage());
 					logger.error(

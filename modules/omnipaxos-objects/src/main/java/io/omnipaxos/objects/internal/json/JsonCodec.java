@@ -4,14 +4,12 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-import io.omnipaxos.objects.internal.shape.RedactedException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -202,10 +200,8 @@ public final class JsonCodec<T> {
 			return writing.writeValueAsBytes(value);
 		}
 		catch (JacksonException ex) {
-			throw new IllegalArgumentException(
-					"Can't write this %s as JSON: %s%s".formatted(name(), JsonFailures.place(ex),
-							ex.getOriginalMessage()),
-					Objects.requireNonNullElse(ex.getCause(), RedactedException.of(ex)));
+			throw new IllegalArgumentException("Can't write this %s as JSON: %s%s".formatted(name(),
+					JsonFailures.place(ex), ex.getOriginalMessage()), JsonFailures.redacted(ex, ex.getCause()));
 		}
 	}
 

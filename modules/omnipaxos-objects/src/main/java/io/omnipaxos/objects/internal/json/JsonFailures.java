@@ -1,19 +1,26 @@
 package io.omnipaxos.objects.internal.json;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.objects.internal.shape.RedactedException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.InvalidFormatException;
 import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.PropertyBindingException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /**
@@ -21,6 +28,9 @@ import tools.jackson.databind.exc.ValueInstantiationException;
  * keys of maps, which must not reach logs and health.
  */
 public final class JsonFailures {
+
+	/** Stands for the key of a map in a path. */
+	private static final String KEY = "{}";
 
 	private JsonFailures() {
 	}
@@ -31,7 +41,66 @@ public final class JsonFailures {
 	 */
 	public static IllegalArgumentException unreadable(String expected, JacksonException failure) {
 		return new IllegalArgumentException("Not %s: %s%s".formatted(expected, place(failure), problem(failure)),
-				RedactedException.of(failure));
+				redacted(failure));
+	}
+
+	/**
+	 * Returns a failure without data in its messages. It remains an exception of Jackson,
+	 * with its kind and its path, because a codec may look at these to read an older
+	 * form.
+	 */
+	public static JacksonException redacted(JacksonException failure) {
+		Throwable cause = failure.getCause();
+		return redacted(failure, (cause != null) ? RedactedException.of(cause) : null);
+	}
+
+	static JacksonException redacted(JacksonException failure, @Nullable Throwable cause) {
+		if (failure instanceof JacksonIOException) {
+			return failure;
+		}
+		JacksonException copy = sameKind(failure, problem(failure));
+		if (cause != null) {
+			copy.initCause(cause);
+		}
+		copy.setStackTrace(failure.getStackTrace());
+		List<JacksonException.Reference> path = failure.getPath();
+		for (int i = path.size() - 1; i >= 0; i--) {
+			JacksonException.Reference step = path.get(i);
+			copy.prependPath(step(step).equals(KEY) ? new JacksonException.Reference(step.from(), KEY) : step);
+		}
+		return copy;
+	}
+
+	private static JacksonException sameKind(JacksonException failure, String message) {
+		// A parser would add its location, which may quote the source.
+		JsonParser none = null;
+		if (failure instanceof InvalidFormatException format) {
+			return InvalidFormatException.from(none, message, format.getValue(), format.getTargetType());
+		}
+		if (failure instanceof UnrecognizedPropertyException unknown) {
+			return new UnrecognizedPropertyException(none, message, TokenStreamLocation.NA, unknown.getReferringClass(),
+					unknown.getPropertyName(), unknown.getKnownPropertyIds());
+		}
+		if (failure instanceof InvalidTypeIdException subtype) {
+			return InvalidTypeIdException.from(none, message, subtype.getBaseType(), subtype.getTypeId());
+		}
+		if (failure instanceof MismatchedInputException mismatch) {
+			return MismatchedInputException.from(none, mismatch.getTargetType(), message);
+		}
+		if (failure instanceof ValueInstantiationException refusal) {
+			return ValueInstantiationException.from(none, message, refusal.getType());
+		}
+		if (failure instanceof InvalidDefinitionException definition) {
+			return InvalidDefinitionException.from(none, message, definition.getType());
+		}
+		if (failure instanceof InputCoercionException range) {
+			return new InputCoercionException(none, message, range.getInputType(), range.getTargetType());
+		}
+		if (failure instanceof StreamConstraintsException) {
+			return new StreamConstraintsException(message);
+		}
+		return (failure instanceof StreamReadException) ? new StreamReadException(message)
+				: DatabindException.from(none, message);
 	}
 
 	/**
@@ -49,7 +118,7 @@ public final class JsonFailures {
 		Object owner = step.from();
 		Class<?> type = (owner instanceof Class<?> named) ? named : (owner != null) ? owner.getClass() : Map.class;
 		boolean key = Map.class.isAssignableFrom(type) || Map.Entry.class.isAssignableFrom(type);
-		return key ? "{}" : "." + step.getPropertyName();
+		return key ? KEY : "." + step.getPropertyName();
 	}
 
 	private static String problem(JacksonException failure) {

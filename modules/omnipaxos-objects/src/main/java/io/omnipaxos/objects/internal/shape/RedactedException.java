@@ -1,5 +1,6 @@
 package io.omnipaxos.objects.internal.shape;
 
+import java.lang.reflect.Constructor;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -7,8 +8,8 @@ import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Replaces an exception of a parser or a constructor, whose message may quote stored
- * data. It keeps the name of the class, the stack trace, and a message that is a literal
- * in the code.
+ * data, if its own class takes no other message. It keeps the name of the class, the
+ * stack trace, and a message that is a literal in the code.
  */
 public final class RedactedException extends RuntimeException {
 
@@ -17,12 +18,10 @@ public final class RedactedException extends RuntimeException {
 	/** Causes may form a cycle. */
 	private static final int MAX_CAUSES = 16;
 
-	private final Class<?> original;
+	private static final String HIDDEN = "the message is hidden, because it may quote data";
 
 	private RedactedException(Throwable original, @Nullable Throwable cause) {
 		super(headline(original), cause);
-		this.original = original.getClass();
-		setStackTrace(original.getStackTrace());
 	}
 
 	/** Returns a failure and its causes without the messages that may quote data. */
@@ -30,12 +29,33 @@ public final class RedactedException extends RuntimeException {
 		return of(failure, MAX_CAUSES);
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	private static Throwable of(Throwable failure, int causes) {
 		if (quotesNoData(failure)) {
 			return failure;
 		}
-		Throwable cause = failure.getCause();
-		return new RedactedException(failure, (cause != null && causes > 0) ? of(cause, causes - 1) : null);
+		Throwable cause = (failure.getCause() != null && causes > 0) ? of(failure.getCause(), causes - 1) : null;
+		String message = failure.getMessage();
+		boolean harmless = message == null || isLiteral(message);
+		if (harmless && cause == failure.getCause() && failure.getSuppressed().length == 0) {
+			return failure;
+		}
+		Throwable copy = copy(failure, harmless ? message : HIDDEN, cause);
+		copy.setStackTrace(failure.getStackTrace());
+		return copy;
+	}
+
+	/** Applications and their rules for retries tell causes apart by their classes. */
+	private static Throwable copy(Throwable failure, @Nullable String message, @Nullable Throwable cause) {
+		try {
+			Constructor<? extends Throwable> constructor = failure.getClass().getDeclaredConstructor(String.class);
+			constructor.trySetAccessible();
+			Throwable copy = constructor.newInstance(message);
+			return (cause != null) ? copy.initCause(cause) : copy;
+		}
+		catch (ReflectiveOperationException | IllegalStateException ex) {
+			return new RedactedException(failure, cause);
+		}
 	}
 
 	/** Callers look for these among the causes, for example to detect a full heap. */
@@ -67,11 +87,6 @@ public final class RedactedException extends RuntimeException {
 	@SuppressWarnings("ReferenceEquality")
 	private static boolean isLiteral(String message) {
 		return new String(message).intern() == message;
-	}
-
-	/** Returns whether the original exception had this type. */
-	public boolean replaces(Class<? extends Throwable> type) {
-		return type.isAssignableFrom(this.original);
 	}
 
 }

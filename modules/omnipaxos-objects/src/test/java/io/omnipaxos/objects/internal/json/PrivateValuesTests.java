@@ -59,6 +59,24 @@ class PrivateValuesTests {
 		assertThat(Throwables.getStackTrace(failure)).contains("malformed").doesNotContain("s3cret");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			{"count": "s3cret"} | InvalidFormatException | InvalidFormatException
+			{"count": 4711471147114711471147} | InputCoercionException | InputCoercionException
+			{"mail": {"address": "s3cret"}} | ValueInstantiationException | IllegalArgumentException
+			{"notes": {"s3cret": {"renamed": "a"}}} | MismatchedInputException | MismatchedInputException
+			{"code": "s3cret"} | DatabindException | NumberFormatException
+			s3cret | StreamReadException | StreamReadException
+			""")
+	void theCausesKeepTheirClasses(String json, String cause, String root) {
+		Throwable failure = catchThrowable(
+				() -> JsonCodec.of(Account.class).decode(json.getBytes(StandardCharsets.UTF_8)));
+
+		assertThat(failure.getCause().getClass().getSimpleName()).isEqualTo(cause);
+		assertThat(Throwables.getRootCause(failure).getClass().getSimpleName()).isEqualTo(root);
+		assertThat(Throwables.getStackTrace(failure)).doesNotContain("s3cret", "47114711");
+	}
+
 	static class Account {
 
 		public long count;
@@ -73,6 +91,15 @@ class PrivateValuesTests {
 
 		public Mail mail;
 
+		public Map<String, Note> notes;
+
+		public void setCode(String code) {
+			this.count = Long.parseLong(code);
+		}
+
+	}
+
+	record Note(String text) {
 	}
 
 	record Mail(String address) {

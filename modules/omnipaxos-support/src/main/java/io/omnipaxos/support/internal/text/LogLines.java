@@ -1,8 +1,10 @@
 package io.omnipaxos.support.internal.text;
 
+import java.lang.reflect.Constructor;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +35,7 @@ public final class LogLines {
 	 * would begin a new line.
 	 */
 	public static @Nullable Throwable escape(@Nullable Throwable failure) {
-		return (failure != null && forges(failure, identitySet())) ? copy(failure, identitySet()) : failure;
+		return (failure != null) ? copy(failure, identitySet()) : null;
 	}
 
 	private static Set<Throwable> identitySet() {
@@ -47,10 +49,12 @@ public final class LogLines {
 	}
 
 	private static Throwable copy(Throwable failure, Set<Throwable> seen) {
+		if (!forges(failure, identitySet())) {
+			return failure;
+		}
 		seen.add(failure);
 		Throwable cause = failure.getCause();
-		Throwable copy = new Throwable(escape(headline(failure)),
-				(cause != null && !seen.contains(cause)) ? copy(cause, seen) : null);
+		Throwable copy = similar(failure, (cause != null && !seen.contains(cause)) ? copy(cause, seen) : null);
 		copy.setStackTrace(failure.getStackTrace());
 		for (Throwable suppressed : failure.getSuppressed()) {
 			if (!seen.contains(suppressed)) {
@@ -58,6 +62,44 @@ public final class LogLines {
 			}
 		}
 		return copy;
+	}
+
+	/**
+	 * Error trackers group exceptions by class, so the copy has the nearest class that
+	 * takes a message.
+	 */
+	private static Throwable similar(Throwable failure, @Nullable Throwable cause) {
+		String headline = escape(headline(failure));
+		for (Class<?> type = failure.getClass(); type != Throwable.class; type = type.getSuperclass()) {
+			String name = type.getName() + ": ";
+			String message = headline.startsWith(name) ? headline.substring(name.length()) : headline;
+			for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+				Throwable copy = construct(constructor, message, cause);
+				if (copy != null) {
+					return copy;
+				}
+			}
+		}
+		return new Throwable(headline, cause);
+	}
+
+	private static @Nullable Throwable construct(Constructor<?> constructor, String message,
+			@Nullable Throwable cause) {
+		List<Class<?>> parameters = List.of(constructor.getParameterTypes());
+		boolean takesCause = parameters.equals(List.of(String.class, Throwable.class));
+		if (!takesCause && !parameters.equals(List.of(String.class))) {
+			return null;
+		}
+		try {
+			constructor.trySetAccessible();
+			Throwable copy = takesCause ? (Throwable) constructor.newInstance(message, cause)
+					: ((Throwable) constructor.newInstance(message)).initCause(cause);
+			return NEW_EVENT.matcher(headline(copy)).find() ? null : copy;
+		}
+		catch (ReflectiveOperationException | IllegalStateException ex) {
+			// Another constructor, or that of a superclass, is tried next.
+			return null;
+		}
 	}
 
 	private static String headline(Throwable failure) {

@@ -1,5 +1,7 @@
 package io.omnipaxos.support.internal.text;
 
+import java.sql.SQLDataException;
+
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,20 @@ class LogLinesTests {
 		Exception failure = new IllegalStateException("ERROR: deadlock detected\n  Hint: See server log");
 
 		assertThat(LogLines.escape(failure)).isSameAs(failure);
+	}
+
+	@Test
+	void anEscapedExceptionKeepsTheNearestClassThatTakesAMessage() {
+		Exception root = new IllegalArgumentException("harmless");
+		Throwable logged = LogLines.escape(new IllegalStateException("a\nb", new SQLDataException("c\nd", root) {
+		}));
+
+		assertThat(logged).isExactlyInstanceOf(IllegalStateException.class)
+			.hasMessage("a\\u000ab")
+			.cause()
+			.isExactlyInstanceOf(SQLDataException.class)
+			.cause()
+			.isSameAs(root);
 	}
 
 }
