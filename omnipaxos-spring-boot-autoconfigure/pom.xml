@@ -117,8 +117,8 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.flywaydb</groupId>
-			<artifactId>flyway-core</artifactId>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-flyway</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -202,6 +202,14 @@
 							<version>${spring-boot.version}</version>
 						</path>
 					</annotationProcessorPaths>
+				</configuration>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- Flyway would migrate the database of every test. The system tests cover it. -->
+					<classpathDependencyExcludes>org.springframework.boot:spring-boot-flyway</classpathDependencyExcludes>
 				</configuration>
 			</plugin>
 		</plugins>

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.Callback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
@@ -44,11 +45,12 @@ final class EmptySchemaCallback implements Callback {
 	/**
 	 * These two events precede Flyway's look at the schema, unless their steps are turned
 	 * off. The second one also precedes {@link Flyway#baseline()}, which a strategy may
-	 * call, and which refuses an empty history.
+	 * call, and which refuses an empty history. Older versions of Flyway lack its
+	 * constant.
 	 */
 	@Override
 	public boolean supports(Event event, Context context) {
-		return event == Event.BEFORE_VALIDATE || (event == Event.BEFORE_CREATE_SCHEMA && !this.hasStrategy);
+		return event == Event.BEFORE_VALIDATE || (event.name().equals("BEFORE_CREATE_SCHEMA") && !this.hasStrategy);
 	}
 
 	@Override
@@ -58,22 +60,22 @@ final class EmptySchemaCallback implements Callback {
 
 	@Override
 	public void handle(Event event, Context context) {
-		if (hasOnlyLibraryTables(context.getConnection(), context.getConfiguration())) {
-			logger.info("The schema only has tables of OmniPaxos, so Flyway starts with an empty history");
-			createHistory(context.getConnection(), context.getConfiguration());
+		try {
+			if (hasOnlyLibraryTables(context.getConnection(), context.getConfiguration())) {
+				createHistory(context.getConnection(), context.getConfiguration());
+				logger.info("The schema only has tables of OmniPaxos, so Flyway starts with an empty history");
+			}
+		}
+		catch (SQLException | FlywayException ex) {
+			logger.warn("Flyway may mistake the tables of OmniPaxos for yours. If the schema has no others, set"
+					+ " 'spring.flyway.baseline-on-migrate=true' and 'spring.flyway.baseline-version=0'", ex);
 		}
 	}
 
-	private static boolean hasOnlyLibraryTables(Connection connection, Configuration flyway) {
-		try {
-			List<String> tables = tables(connection, flyway);
-			return !tables.isEmpty() && !tables.contains(flyway.getTable())
-					&& tables.stream().allMatch((table) -> StringUtils.startsWithIgnoreCase(table, PREFIX));
-		}
-		catch (SQLException ex) {
-			logger.warn("The tables of Flyway's schema can't be listed, so Flyway decides whether it is empty", ex);
-			return false;
-		}
+	private static boolean hasOnlyLibraryTables(Connection connection, Configuration flyway) throws SQLException {
+		List<String> tables = tables(connection, flyway);
+		return !tables.isEmpty() && !tables.contains(flyway.getTable())
+				&& tables.stream().allMatch((table) -> StringUtils.startsWithIgnoreCase(table, PREFIX));
 	}
 
 	/** Also lists views and the like, because a migration may have created them. */

@@ -9,6 +9,7 @@ import io.omnipaxos.test.FreePorts;
 import io.omnipaxos.test.internal.DatabaseServer;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
+import org.flywaydb.core.api.callback.Callback;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -78,6 +80,15 @@ class FirstMigrationTests {
 			flyway.repair();
 			flyway.migrate();
 		}), "country", "customer");
+	}
+
+	@Test
+	void theApplicationKeepsItsCallbacksToItself() {
+		ApplicationContextRunner application = restoredTo(server.url()).withBean(FlywayConfigurationCustomizer.class,
+				() -> (flyway) -> flyway.callbacks(new Callback[0]));
+
+		assertApplies(application, "country", "customer");
+		application.run((context) -> assertThat(context).doesNotHaveBean(Callback.class));
 	}
 
 	@Test
