@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -19,7 +18,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("kv")
 public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout,
-		@Nullable Integer maxWaitingWrites) {
+		@DefaultValue("" + Integer.MAX_VALUE) int maxWaitingWrites) {
+
+	@ConstructorBinding
+	public KeyValueProperties {
+	}
+
+	public KeyValueProperties(String dataDir, Duration timeout) {
+		this(dataDir, timeout, Integer.MAX_VALUE);
+	}
 
 	/**
 	 * Lets a future fail with a {@link java.util.concurrent.TimeoutException} after the

@@ -1,6 +1,5 @@
 package io.omnipaxos.sample.kv;
 
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -13,7 +12,7 @@ public final class WaitingWrites {
 	private final Semaphore places;
 
 	public WaitingWrites(KeyValueProperties properties) {
-		this.places = new Semaphore(Objects.requireNonNullElse(properties.maxWaitingWrites(), Integer.MAX_VALUE));
+		this.places = new Semaphore(properties.maxWaitingWrites());
 	}
 
 	/** Starts a write, or fails with an {@link OverloadedException}. */

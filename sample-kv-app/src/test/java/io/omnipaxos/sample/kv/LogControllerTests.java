@@ -38,7 +38,7 @@ class LogControllerTests {
 
 	private final MockMvc application = MockMvcBuilders
 		.standaloneSetup(
-				new LogController(this.node.log(this.type), new KeyValueProperties("", Duration.ofSeconds(20), null)))
+				new LogController(this.node.log(this.type), new KeyValueProperties("", Duration.ofSeconds(20))))
 		.setControllerAdvice(new ProblemAdvice(), new OmniPaxosProblemAdvice())
 		.build();
 
