@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class H2Store {
 
+	private static final Logger logger = LoggerFactory.getLogger(H2Store.class);
+
 	/** The build of H2 2.5.252. */
 	private static final int MOVES_SAFELY = 252;
 
@@ -65,8 +67,7 @@ final class H2Store {
 
 	/** Returns {@code null} unless the database is a file that this process writes. */
 	static @Nullable H2Store of(Connection connection) throws SQLException, ReflectiveOperationException {
-		if (!connection.isWrapperFor(JdbcConnection.class)
-				|| !(connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal session)) {
+		if (!(unwrapped(connection) instanceof JdbcConnection own) || !(own.getSession() instanceof SessionLocal session)) {
 			return null;
 		}
 		try {
@@ -76,6 +77,17 @@ final class H2Store {
 		}
 		catch (DbException closed) {
 			throw closed.getSQLException();
+		}
+	}
+
+	/** A proxy may refuse to be unwrapped, or wrap the result again. */
+	private static Connection unwrapped(Connection connection) {
+		try {
+			return connection.unwrap(JdbcConnection.class);
+		}
+		catch (SQLException | UnsupportedOperationException ex) {
+			logger.debug("Can't reach H2 through {}", connection.getClass(), ex);
+			return connection;
 		}
 	}
 
