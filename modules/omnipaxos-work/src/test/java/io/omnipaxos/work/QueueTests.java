@@ -66,6 +66,9 @@ class QueueTests {
 		this.cluster.pass(Duration.ofMinutes(6));
 		assertThat(row("send").queuedMillis()).isGreaterThanOrEqualTo(Duration.ofMinutes(6).toMillis());
 
+		// A workflow counts as running before its step begins, and a pause would stop it
+		// there.
+		patiently().until(() -> this.service.getQueueLength() == 200);
 		pause("send");
 		this.service.release(230);
 		patiently().until(() -> answer(this.work.count()).get(State.RUNNING) == 0);
