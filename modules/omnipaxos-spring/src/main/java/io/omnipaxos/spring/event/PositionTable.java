@@ -156,7 +156,8 @@ final class PositionTable {
 	/**
 	 * H2 writes asynchronously, and what it has written is consistent for each table, but
 	 * not for all together: after a crash, a position may be stored without the work that
-	 * belongs to it. This does not happen if each commit is written at once.
+	 * belongs to it. So each commit is written at once, and {@link EmbeddedH2} keeps
+	 * concurrent commits from doing the same.
 	 */
 	private Server keepTransactionsWhole() {
 		ConnectionCallback<Boolean> commits = (connection) -> connection.getMetaData()
@@ -166,9 +167,7 @@ final class PositionTable {
 		if (server == Server.H2) {
 			try {
 				this.jdbc.execute("SET WRITE_DELAY 0");
-				// That setting also ends H2's housekeeping, so the file would grow with
-				// each commit.
-				this.jdbc.execute((ConnectionCallback<Boolean>) (connection) -> EmbeddedH2.protect(connection) != null);
+				this.jdbc.execute((ConnectionCallback<Boolean>) EmbeddedH2::protect);
 			}
 			catch (DataAccessException ex) {
 				logger.warn("If this process is killed, H2 may keep the position of a projection and lose what it has"

@@ -10,7 +10,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
-import io.omnipaxos.support.internal.h2.StoreLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * H2 writes a consistent state of each table, but not of all tables together. If the
  * process is killed, a concurrent transaction may be stored partly, or lock its rows
- * permanently. So the logs write one after the other, and in an embedded database, the
- * application's commits wait for them.
+ * permanently. {@link EmbeddedH2} can't prevent that everywhere, so the logs write one
+ * after the other.
  */
 final class H2Dialect implements Dialect {
 
@@ -49,9 +48,6 @@ final class H2Dialect implements Dialect {
 	private final boolean takesJournal;
 
 	private final ReentrantLock writing = new ReentrantLock();
-
-	/** Changes when H2 opens the database again. */
-	private volatile @Nullable StoreLock store;
 
 	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file, boolean takesJournal) {
 		this.takesJournal = takesJournal;
@@ -128,7 +124,7 @@ final class H2Dialect implements Dialect {
 	/** This applies to the whole database, until H2 opens it again. */
 	@Override
 	public List<String> makeDurable(Connection connection) throws SQLException {
-		this.store = EmbeddedH2.protect(connection);
+		EmbeddedH2.protect(connection);
 		if (this.weakness == null) {
 			writing(() -> {
 				execute(connection, "set write_delay 0");
@@ -142,8 +138,6 @@ final class H2Dialect implements Dialect {
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
 			writing(() -> {
-				// A commit that we delay may hold a lock which this statement needs.
-				release(this.store);
 				execute(connection, SYNC);
 				return connection;
 			});
@@ -155,23 +149,12 @@ final class H2Dialect implements Dialect {
 		if (this.inMemory) {
 			return transaction.run();
 		}
-		StoreLock reserved = this.store;
 		this.writing.lock();
 		try {
-			if (reserved != null) {
-				reserved.reserve();
-			}
 			return transaction.run();
 		}
 		finally {
-			release(reserved);
 			this.writing.unlock();
-		}
-	}
-
-	private static void release(@Nullable StoreLock reserved) {
-		if (reserved != null) {
-			reserved.release();
 		}
 	}
 

@@ -139,7 +139,8 @@ final class JournalRecovery {
 		return new StorageException(("The latest writes of log %s are in the journal %s, which %s. If the database was"
 				+ " copied after a crash, copy all its files. If the journal is lost, as in a backup of a running"
 				+ " node, create the empty file %s, and start again. A single node then loses up to a second of writes."
-				+ " A node with peers gets those writes back, but has no vote until you add it again")
+				+ " A node with peers gets those writes back, but has no vote until you add it again."
+				+ " If that leaves no majority, see docs/log/lost-disk.md")
 			.formatted(log, database.journal(), cause.getMessage(), consentOf(database.path())), null);
 	}
 

@@ -1,9 +1,6 @@
 package io.omnipaxos.storage.jdbc;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
 
 import io.omnipaxos.storage.jdbc.CrashingLog.Crash;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +10,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** Opens the files that a crash before each sync would leave. */
 class H2PowerCutTests {
@@ -52,27 +48,6 @@ class H2PowerCutTests {
 
 			assertThat(log.crashes()).isEqualTo(5);
 			assertThat(log.losses()).isEmpty();
-		}
-	}
-
-	/** That commit would store a part of the log's transaction. */
-	@Test
-	void aCommitOfTheApplicationWaitsUpToASecondForATransactionOfTheLog() throws Exception {
-		try (Connection application = H2.inFile(this.directory, "").getConnection()) {
-			Dialect dialect = Dialect.of(application);
-			dialect.makeDurable(application);
-			FutureTask<Integer> commit = new FutureTask<>(
-					() -> Sql.change(application, "create table orders (id int)"));
-			long begun = System.nanoTime();
-
-			dialect.writing(() -> {
-				new Thread(commit).start();
-				await().until(commit::isDone);
-				return commit;
-			});
-
-			assertThat(commit.get()).isZero();
-			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(1));
 		}
 	}
 

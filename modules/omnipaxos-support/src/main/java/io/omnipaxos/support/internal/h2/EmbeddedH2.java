@@ -27,16 +27,19 @@ public final class EmbeddedH2 {
 	 * Protects a database until H2 closes it. Does nothing for a server, a database in
 	 * memory, or one that is protected already. If this version of H2 lacks the means, it
 	 * warns once, and leaves the database as it is.
-	 * @return the lock of its commits, or {@code null} if it is not protected
+	 * @return whether the database is protected
 	 */
-	public static @Nullable StoreLock protect(Connection connection) throws SQLException {
+	public static boolean protect(Connection connection) throws SQLException {
 		try {
 			H2Store store = H2Store.of(connection);
-			return (store != null) ? store.protect() : null;
+			if (store != null) {
+				store.protect();
+			}
+			return store != null;
 		}
 		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
 			warn(connection, ex);
-			return null;
+			return false;
 		}
 	}
 

@@ -3,14 +3,14 @@ package io.omnipaxos.support.internal.h2;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.omnipaxos.support.internal.threads.CalmThreads;
@@ -21,13 +21,17 @@ import org.h2.engine.Session;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
-import org.h2.mvstore.Chunk;
-import org.h2.mvstore.FileStore;
+import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import static io.omnipaxos.support.internal.h2.PrivateMembers.field;
+import static io.omnipaxos.support.internal.h2.PrivateMembers.method;
 
 /**
  * The store of an open database, into which our channels are put. H2's own way for that,
@@ -53,11 +57,17 @@ final class H2Store {
 
 	private final Field lock = field(MVStore.class, "storeLock", ReentrantLock.class);
 
+	private final Field maps = field(MVStore.class, "maps", ConcurrentHashMap.class);
+
+	private final Field committing = field(MVStore.class, "storeOperationInProgress", AtomicBoolean.class);
+
+	private final RootLocks roots = new RootLocks();
+
 	private final Field sessionLock = field(Session.class, "lock", ReentrantLock.class);
 
-	private final Field deadChunks = field(FileStore.class, "deadChunks", Deque.class);
+	private final CrashRepair repair = new CrashRepair();
 
-	private final Method writeHeader = accessible(RandomAccessStore.class.getDeclaredMethod("writeStoreHeader"));
+	private final Method writeHeader = method(RandomAccessStore.class, "writeStoreHeader");
 
 	private H2Store(Database database, SingleFileStore file) throws ReflectiveOperationException {
 		this.database = database;
@@ -67,7 +77,8 @@ final class H2Store {
 
 	/** Returns {@code null} unless the database is a file that this process writes. */
 	static @Nullable H2Store of(Connection connection) throws SQLException, ReflectiveOperationException {
-		if (!(unwrapped(connection) instanceof JdbcConnection own) || !(own.getSession() instanceof SessionLocal session)) {
+		if (!(unwrapped(connection) instanceof JdbcConnection own)
+				|| !(own.getSession() instanceof SessionLocal session)) {
 			return null;
 		}
 		try {
@@ -91,48 +102,43 @@ final class H2Store {
 		}
 	}
 
-	private static Field field(Class<?> owner, String name, Class<?> type) throws NoSuchFieldException {
-		Field field = owner.getDeclaredField(name);
-		if (field.getType() != type) {
-			throw new NoSuchFieldException("%s is no %s".formatted(field, type.getSimpleName()));
-		}
-		return accessible(field);
-	}
-
-	private static <T extends AccessibleObject> T accessible(T member) {
-		member.setAccessible(true);
-		return member;
-	}
-
 	boolean isEncrypted() throws ReflectiveOperationException {
 		return this.encrypted.get(this.file) != null;
 	}
 
-	/** Puts our lock and channels in place, unless they are, and returns that lock. */
-	StoreLock protect() throws SQLException, ReflectiveOperationException {
-		StoreLock wrapped = wrapLock();
-		if (!hasChannels()) {
+	/** Puts our wrappers in place, unless they are. */
+	void protect() throws SQLException, ReflectiveOperationException {
+		// H2 does not use this monitor. Other connections wait here for the repair.
+		synchronized (this.file) {
+			// The wrapper may be from another class loader, as after a restart of the
+			// application.
+			if (this.maps.get(this.store).getClass() != ConcurrentHashMap.class) {
+				return;
+			}
 			preventUnsafeMoves();
+			wrapMaps();
 			try (CalmThreads threads = new CalmThreads()) {
 				threads.callInAnyCase(() -> {
-					this.store.executeFilestoreOperation(() -> takeOver(wrapped));
+					this.store.executeFilestoreOperation(() -> unchecked(this::takeOverFile));
+					unchecked(() -> this.repair.completeCommits(this.database.getStore()));
 					return this;
 				});
 			}
-			catch (MVStoreException | DbException ex) {
+			catch (MVStoreException | DbException | IllegalStateException ex) {
 				throw DbException.toSQLException(ex);
 			}
 		}
-		return wrapped;
 	}
 
-	private StoreLock wrapLock() throws ReflectiveOperationException {
-		synchronized (H2Store.class) {
-			if (!(this.lock.get(this.store) instanceof StoreLock)) {
-				this.lock.set(this.store, new StoreLock((ReentrantLock) this.lock.get(this.store)));
-			}
-			return (StoreLock) this.lock.get(this.store);
-		}
+	@SuppressWarnings("unchecked")
+	private void wrapMaps() throws ReflectiveOperationException {
+		Map<Integer, MVMap<?, ?>> own = (Map<Integer, MVMap<?, ?>>) this.maps.get(this.store);
+		this.maps.set(this.store,
+				new ConsistentMaps(own, storeLock(), (AtomicBoolean) this.committing.get(this.store), this.roots));
+	}
+
+	private ReentrantLock storeLock() throws ReflectiveOperationException {
+		return (ReentrantLock) this.lock.get(this.store);
 	}
 
 	/**
@@ -145,23 +151,12 @@ final class H2Store {
 		}
 	}
 
-	private boolean hasChannels() throws ReflectiveOperationException {
-		return this.channel.get(this.file) instanceof UninterruptibleChannel;
-	}
-
 	/** Runs while nothing else writes. */
-	private void takeOver(StoreLock wrapped) {
-		try {
-			if (!hasChannels()) {
-				nameLastCommit();
-				wrapChannels(new H2Space(this.database, wrapped,
-						new BusySessions(this.sessionLock, this.store.getCurrentVersion())));
-				dropOverwrittenChunks();
-			}
-		}
-		catch (ReflectiveOperationException | IOException ex) {
-			throw new IllegalStateException(ex);
-		}
+	private void takeOverFile() throws ReflectiveOperationException, IOException {
+		nameLastCommit();
+		BusySessions readers = new BusySessions(this.sessionLock, this.store.getCurrentVersion());
+		wrapChannels(new H2Space(this.database, storeLock(), readers));
+		this.repair.dropOverwrittenChunks(this.file);
 	}
 
 	private void nameLastCommit() throws ReflectiveOperationException {
@@ -175,7 +170,7 @@ final class H2Store {
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
 		FileChannel own = (FileChannel) this.channel.get(this.file);
 		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
-				space::committed, () -> unwrapIfEncrypted(own));
+				space::committed, () -> unchecked(() -> unwrapIfEncrypted(own)));
 		CalmThreads threads = new CalmThreads();
 		this.channel.set(this.file, new UninterruptibleChannel(ordered, openPlain(own), threads));
 		if (this.encrypted.get(this.file) instanceof FileChannel forBackups) {
@@ -184,35 +179,9 @@ final class H2Store {
 	}
 
 	/** {@code SHUTDOWN COMPACT} takes the key from H2's own channel. */
-	private void unwrapIfEncrypted(FileChannel own) {
-		try {
-			if (isEncrypted()) {
-				this.channel.set(this.file, own);
-			}
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new IllegalStateException(ex);
-		}
-	}
-
-	/**
-	 * After a crash, the last commit may list obsolete chunks that the next one has
-	 * overwritten. H2 2.5 then frees no space until they are dropped. Earlier versions
-	 * lack both that fault and the method.
-	 */
-	private void dropOverwrittenChunks() throws ReflectiveOperationException {
-		Method drop;
-		try {
-			drop = accessible(FileStore.class.getDeclaredMethod("dropOrphanedChunk", Chunk.class));
-		}
-		catch (NoSuchMethodException ex) {
-			return;
-		}
-		for (Iterator<?> all = ((Deque<?>) this.deadChunks.get(this.file)).iterator(); all.hasNext();) {
-			if (all.next() instanceof Chunk<?> chunk && chunk.block == 0) {
-				all.remove();
-				drop.invoke(this.file, chunk);
-			}
+	private void unwrapIfEncrypted(FileChannel own) throws ReflectiveOperationException {
+		if (isEncrypted()) {
+			this.channel.set(this.file, own);
 		}
 	}
 
@@ -221,6 +190,22 @@ final class H2Store {
 		File path = new File(this.file.getFileName());
 		boolean plain = own.getClass().getModule().equals(FileChannel.class.getModule()) && path.isFile();
 		return (plain && File.separatorChar == '/') ? new RandomAccessFile(path, "r") : null;
+	}
+
+	private static void unchecked(Step step) {
+		try {
+			step.run();
+		}
+		catch (ReflectiveOperationException | IOException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	@FunctionalInterface
+	private interface Step {
+
+		void run() throws ReflectiveOperationException, IOException;
+
 	}
 
 }

@@ -1,20 +1,29 @@
 package io.omnipaxos.support.internal.h2;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
 
 import org.h2.engine.SessionLocal;
 import org.h2.index.Cursor;
 import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
 import org.h2.table.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class EmbeddedH2Tests {
 
@@ -88,21 +98,72 @@ class EmbeddedH2Tests {
 		}
 	}
 
+	/** A writer counts up in all maps in turn, so at no moment is a later map ahead. */
 	@Test
-	void theHolderOfTheStoreLockGetsItsInterruptBackAtTheEnd() {
-		StoreLock lock = new StoreLock(new ReentrantLock());
-		Thread.currentThread().interrupt();
-
-		lock.lock();
-		try {
-			lock.reserve();
-			assertThat(Thread.interrupted()).isFalse();
+	void aCommitStoresAllMapsAsOfOneMoment() throws Exception {
+		try (Connection connection = open("")) {
+			EmbeddedH2.protect(connection);
+			MVStore store = ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase()
+				.getStore()
+				.getMvStore();
+			List<String> names = IntStream.range(0, 200).mapToObj((i) -> "counter" + i).toList();
+			List<MVMap<Integer, Long>> maps = names.stream().map(store::<Integer, Long>openMap).toList();
+			maps.forEach((map) -> map.put(0, 0L));
+			for (int i = 0; i < 50; i++) {
+				commitWhileCounting(store, maps);
+				assertThat(storedValuesOf(names)).isSortedAccordingTo(Comparator.reverseOrder());
+			}
 		}
-		finally {
-			lock.unlock();
-		}
+	}
 
-		assertThat(Thread.interrupted()).isTrue();
+	/**
+	 * The commit has to wait for its table, while its undo log is marked as committed.
+	 */
+	@Test
+	void aTransactionThatWasStoredDuringItsCommitIsCompleted() throws Exception {
+		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
+			EmbeddedH2.protect(connection);
+			sql.execute("create table orders (id int primary key)");
+			connection.setAutoCommit(false);
+			sql.execute("insert into orders values 1, 2");
+			SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+			MVStore store = session.getDatabase().getStore().getMvStore();
+			MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
+			int table = session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS").getId();
+			RootLocks roots = new RootLocks();
+			roots.lockAll(new ArrayList<>(List.of(store.openMap("table." + table))));
+			FutureTask<Boolean> commit = new FutureTask<>(() -> sql.execute("commit"));
+			try {
+				new Thread(commit).start();
+				await().until(() -> undoLog.size() == 3);
+				store.commit();
+				Files.copy(this.directory.resolve("shop.mv.db"), this.directory.resolve("shop-killed.mv.db"));
+			}
+			finally {
+				roots.unlockAll();
+			}
+			commit.get();
+		}
+		try (Connection killed = open("shop-killed", ""); Statement sql = killed.createStatement()) {
+			EmbeddedH2.protect(killed);
+			assertThat(sql.executeUpdate("delete from orders")).isEqualTo(2);
+		}
+	}
+
+	private static void commitWhileCounting(MVStore store, List<MVMap<Integer, Long>> maps) {
+		CompletableFuture<Long> commit = CompletableFuture.supplyAsync(store::commit);
+		for (int round = 0; round < 100 && !commit.isDone(); round++) {
+			maps.forEach((map) -> map.put(0, map.get(0) + 1));
+		}
+		commit.join();
+	}
+
+	private List<Long> storedValuesOf(List<String> maps) throws IOException {
+		Path copy = Files.copy(this.directory.resolve("shop.mv.db"), this.directory.resolve("killed.mv.db"),
+				StandardCopyOption.REPLACE_EXISTING);
+		try (MVStore killed = new MVStore.Builder().fileName(copy.toString()).readOnly().open()) {
+			return maps.stream().map((name) -> killed.<Integer, Long>openMap(name).get(0)).toList();
+		}
 	}
 
 	@Test
@@ -112,15 +173,19 @@ class EmbeddedH2Tests {
 				Statement sql = connection.createStatement()) {
 			Method protect = loader.loadClass(EmbeddedH2.class.getName()).getMethod("protect", Connection.class);
 
-			assertThat(protect.invoke(null, connection)).isNull();
+			assertThat(protect.invoke(null, connection)).isEqualTo(false);
 			assertThat(sql.executeUpdate("create table orders (id int)")).isZero();
-			assertThat(EmbeddedH2.protect(connection)).isNotNull();
+			assertThat(EmbeddedH2.protect(connection)).isTrue();
 		}
 	}
 
 	private Connection open(String settings) throws SQLException {
+		return open("shop", settings);
+	}
+
+	private Connection open(String name, String settings) throws SQLException {
 		return DriverManager.getConnection(
-				"jdbc:h2:%s;WRITE_DELAY=0%s".formatted(this.directory.resolve("shop"), settings), "sa", "file user");
+				"jdbc:h2:%s;WRITE_DELAY=0%s".formatted(this.directory.resolve(name), settings), "sa", "file user");
 	}
 
 	/** Loads this package again, and hides a class of H2 from it. */

@@ -1,0 +1,73 @@
+package io.omnipaxos.support.internal.h2;
+
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
+
+import org.h2.mvstore.MVMap;
+import org.h2.mvstore.RootReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks that one thread has on the roots of maps. Nobody else can change those maps.
+ */
+final class RootLocks {
+
+	/**
+	 * H2 estimates contention by the attempts that a lock took. At a low estimate, the
+	 * writers of H2 2.4 wait in a way that breaks their transaction if they are
+	 * interrupted.
+	 */
+	private static final int CLAIMED_ATTEMPTS = 1 << 20;
+
+	private final Method tryLock;
+
+	private final Method unlock;
+
+	private final Queue<MVMap<?, ?>> locked = new ArrayDeque<>();
+
+	RootLocks() throws NoSuchMethodException {
+		this.tryLock = PrivateMembers.method(RootReference.class, "tryLock", int.class);
+		this.unlock = PrivateMembers.method(MVMap.class, "unlockRoot");
+	}
+
+	/**
+	 * Locks the maps, and leaves them in the order of their locks. A writer may have one
+	 * root and need another, so this only waits while it has none.
+	 */
+	void lockAll(List<MVMap<?, ?>> maps) {
+		while (this.locked.size() < maps.size()) {
+			int next = this.locked.size();
+			if (invoke(this.tryLock, maps.get(next).getRoot(), CLAIMED_ATTEMPTS) != null) {
+				this.locked.add(maps.get(next));
+			}
+			else {
+				unlockAll();
+				maps.add(0, maps.remove(next));
+				LockSupport.parkNanos(1);
+			}
+		}
+	}
+
+	void unlockFirst() {
+		invoke(this.unlock, this.locked.remove());
+	}
+
+	void unlockAll() {
+		while (!this.locked.isEmpty()) {
+			unlockFirst();
+		}
+	}
+
+	private static @Nullable Object invoke(Method method, Object target, Object... arguments) {
+		try {
+			return method.invoke(target, arguments);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+}
