@@ -62,7 +62,7 @@ public final class EmbeddedH2 {
 		if (warned.compareAndSet(false, true)) {
 			logger.warn(
 					"OmniPaxos can't protect the file of H2 {}. A power cut may damage the file, an interrupt may"
-							+ " close it, and it may grow large. Use the version of H2 that Spring Boot manages ({})",
+							+ " close it, and it may grow large. Use H2 2.5.252 ({})",
 					connection.getMetaData().getDriverVersion(), cause.toString());
 		}
 	}

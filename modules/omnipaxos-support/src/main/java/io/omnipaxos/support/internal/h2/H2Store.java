@@ -34,8 +34,9 @@ import static io.omnipaxos.support.internal.h2.PrivateMembers.field;
 import static io.omnipaxos.support.internal.h2.PrivateMembers.method;
 
 /**
- * The store of an open database, into which our channels are put. H2's own way for that,
- * a file system, needs a prefix in the URL, and would lock out connections without it.
+ * The store of an open database, into which our wrappers are put. H2's own way to wrap a
+ * channel, a file system, needs a prefix in the URL, and would lock out connections
+ * without it.
  */
 final class H2Store {
 
@@ -43,6 +44,12 @@ final class H2Store {
 
 	/** The build of H2 2.5.252. */
 	private static final int MOVES_SAFELY = 252;
+
+	/**
+	 * A later minor version may use the same members in a way that our wrappers would
+	 * break.
+	 */
+	private static final int LAST_KNOWN_MINOR = 5;
 
 	private final Database database;
 
@@ -70,6 +77,9 @@ final class H2Store {
 	private final Method writeHeader = method(RandomAccessStore.class, "writeStoreHeader");
 
 	private H2Store(Database database, SingleFileStore file) throws ReflectiveOperationException {
+		if (constant("VERSION_MAJOR") != 2 || constant("VERSION_MINOR") > LAST_KNOWN_MINOR) {
+			throw new ReflectiveOperationException("Its internals are only known up to 2." + LAST_KNOWN_MINOR);
+		}
 		this.database = database;
 		this.store = database.getStore().getMvStore();
 		this.file = file;
@@ -100,6 +110,11 @@ final class H2Store {
 			logger.debug("Can't reach H2 through {}", connection.getClass(), ex);
 			return connection;
 		}
+	}
+
+	/** The compiler would put in the value of the version that it has seen. */
+	private static int constant(String name) throws ReflectiveOperationException {
+		return field(Constants.class, name, int.class).getInt(null);
 	}
 
 	boolean isEncrypted() throws ReflectiveOperationException {
@@ -146,7 +161,7 @@ final class H2Store {
 	 * overwrite the original of a chunk before any commit names the copy.
 	 */
 	private void preventUnsafeMoves() throws ReflectiveOperationException {
-		if (field(Constants.class, "BUILD_ID", int.class).getInt(null) < MOVES_SAFELY) {
+		if (constant("BUILD_ID") < MOVES_SAFELY) {
 			field(DbSettings.class, "maxCompactTime", int.class).setInt(this.database.getSettings(), 0);
 		}
 	}
