@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the file of a database small, whoever commits.
+ * Keeps the file of a database small, also under the application's commits.
  * <p>
  * H2 writes each commit as a chunk of all changed pages. It does not know when a chunk
  * has reached the disk, so it keeps each one for its retention time, 45 seconds. With an
