@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.message.AcceptMessage;
 import io.omnipaxos.core.message.CatchUpMessage;
 import io.omnipaxos.core.message.Envelope;
@@ -14,6 +13,7 @@ import io.omnipaxos.core.message.ProposalMessage.Propose;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.test.internal.Timings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +89,7 @@ class TakenBackTests {
 		this.cluster.lose((log, message) -> ends(message));
 		giveUp(node.reconfigure(NEXT));
 		this.cluster.network().isolate(new NodeId(this.asked));
-		await().until(() -> this.cluster.log(this.asked).status().peers().stream().noneMatch(PeerStatus::connected));
+		await().until(() -> Timings.showsIsolation(this.cluster.log(this.asked).status()));
 		assertThat(node.reconfigure(NEXT, Duration.ofMillis(500))).failsWithin(5, TimeUnit.SECONDS)
 			.withThrowableOfType(ExecutionException.class)
 			.as("the first may still be decided")
@@ -135,7 +135,7 @@ class TakenBackTests {
 	void anEndThatWaitsForAMajority() {
 		OmniPaxosNode node = this.cluster.node(this.asked);
 		this.cluster.network().isolate(new NodeId(this.asked));
-		await().until(() -> node.log(FIRST).status().peers().stream().noneMatch(PeerStatus::connected));
+		await().until(() -> Timings.showsIsolation(node.log(FIRST).status()));
 		CompletableFuture<Void> ended = node.reconfigure(NEXT);
 
 		assertThat(resultOf(node.withdrawReconfiguration())).isFalse();

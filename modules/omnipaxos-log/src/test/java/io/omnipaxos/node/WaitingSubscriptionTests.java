@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.core.LogEntry;
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -109,8 +108,7 @@ class WaitingSubscriptionTests {
 			long index = TestCluster.resultOf(log.append("first")).index();
 			TestCluster.resultOf(log.awaitDecided(index + 1));
 			cluster.network().isolate(new NodeId(1));
-			await().until(() -> log.status().peers().stream().noneMatch(PeerStatus::connected)
-					&& !log.status().connectivity().leader());
+			await().until(() -> Timings.showsIsolation(log.status()));
 			AtomicInteger calls = new AtomicInteger();
 			Subscription subscription = log.follow(index, (entry) -> {
 				if (calls.incrementAndGet() == 1) {

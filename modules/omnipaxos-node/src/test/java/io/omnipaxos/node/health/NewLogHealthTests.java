@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -72,7 +71,7 @@ class NewLogHealthTests {
 		Writes.hold(this.added);
 
 		this.network.isolate(new NodeId(1));
-		await().until(() -> this.node.log(OLD).status().peers().stream().noneMatch(PeerStatus::connected));
+		await().until(() -> Timings.showsIsolation(this.node.log(OLD).status()));
 
 		assertThat(code()).isEqualTo(HealthCode.NEW_LOG);
 		passTolerance();

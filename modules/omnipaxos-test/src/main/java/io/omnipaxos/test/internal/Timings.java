@@ -2,6 +2,7 @@ package io.omnipaxos.test.internal;
 
 import java.time.Duration;
 
+import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
 
@@ -24,6 +25,16 @@ public final class Timings {
 		.formatted(TICK.multipliedBy(ELECTION_TICKS).toMillis());
 
 	private Timings() {
+	}
+
+	/**
+	 * Returns whether the status of an isolated node is final. A round without answers
+	 * does not show that, because the next round may already have some.
+	 */
+	public static boolean showsIsolation(ReplicaStatus status) {
+		return !status.connectivity().leader() && status.peers()
+			.stream()
+			.allMatch((peer) -> peer.ticksSinceHeard() < 0 || peer.ticksSinceHeard() > 2 * ELECTION_TICKS);
 	}
 
 	/** Returns the settings of a node whose ticks are {@link #TICK} apart. */
