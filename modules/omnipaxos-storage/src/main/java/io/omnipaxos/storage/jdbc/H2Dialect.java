@@ -32,8 +32,6 @@ final class H2Dialect implements Dialect {
 
 	private static final Pattern IN_MEMORY = Pattern.compile("jdbc:h2:(.*/)?mem:.*");
 
-	private static final String SYNC = "checkpoint sync";
-
 	private static final int ADMIN_RIGHTS_REQUIRED = 90040;
 
 	/** In upper case, in case the database is configured for case-sensitive names. */
@@ -48,6 +46,11 @@ final class H2Dialect implements Dialect {
 	private final boolean takesJournal;
 
 	private final ReentrantLock writing = new ReentrantLock();
+
+	private volatile boolean unprotected;
+
+	/** Guarded by {@link #writing}. */
+	private long syncs;
 
 	private H2Dialect(boolean inMemory, @Nullable String weakness, @Nullable Path file, boolean takesJournal) {
 		this.takesJournal = takesJournal;
@@ -68,7 +71,7 @@ final class H2Dialect implements Dialect {
 		}
 		EmbeddedH2.protect(connection);
 		try {
-			execute(connection, SYNC);
+			EmbeddedH2.sync(connection);
 			Path file = H2Recovery.fileOf(url);
 			boolean found = file != null && Files.exists(file);
 			return new H2Dialect(false, null, found ? file : null, found && EmbeddedH2.isPlainFile(connection));
@@ -124,7 +127,7 @@ final class H2Dialect implements Dialect {
 	/** This applies to the whole database, until H2 opens it again. */
 	@Override
 	public List<String> makeDurable(Connection connection) throws SQLException {
-		EmbeddedH2.protect(connection);
+		this.unprotected = !EmbeddedH2.protect(connection);
 		if (this.weakness == null) {
 			writing(() -> {
 				execute(connection, "set write_delay 0");
@@ -138,7 +141,12 @@ final class H2Dialect implements Dialect {
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
 			writing(() -> {
-				execute(connection, SYNC);
+				if (this.unprotected) {
+					EmbeddedH2.syncAndReclaim(connection, ++this.syncs);
+				}
+				else {
+					EmbeddedH2.sync(connection);
+				}
 				return connection;
 			});
 		}

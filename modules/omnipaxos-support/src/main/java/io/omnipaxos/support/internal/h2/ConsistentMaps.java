@@ -117,7 +117,9 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 
 		@Override
 		public MVMap<?, ?> next() {
-			return this.all.get(this.returned++);
+			MVMap<?, ?> map = this.all.get(this.returned++);
+			ConsistentMaps.this.roots.keepEstimateHigh(map);
+			return map;
 		}
 
 		@Override

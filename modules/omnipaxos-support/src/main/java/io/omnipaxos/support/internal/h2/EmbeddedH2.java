@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,28 @@ public final class EmbeddedH2 {
 		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
 			warn(connection, ex);
 			return false;
+		}
+	}
+
+	/** Forces all commits to the disk. */
+	public static void sync(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			statement.execute("checkpoint sync");
+		}
+	}
+
+	/**
+	 * Forces all commits of an unprotected database to the disk. If possible, it then
+	 * frees the space that they have made obsolete.
+	 * @param number counts the calls for this database
+	 */
+	public static void syncAndReclaim(Connection connection, long number) throws SQLException {
+		try {
+			SyncedSpace.syncAndReclaim(connection, number);
+		}
+		catch (LinkageError ex) {
+			warn(connection, ex);
+			sync(connection);
 		}
 	}
 

@@ -76,7 +76,7 @@ final class H2Space {
 		this.lock.lock();
 		try {
 			this.written.set(0);
-			if (!this.store.isClosed() && isAllowed(sessions)) {
+			if (!this.store.isClosed() && isAllowed(this.store, sessions)) {
 				long version = this.store.getCurrentVersion();
 				round(Math.toIntExact(version - this.readers.oldestVersion(sessions, version)));
 			}
@@ -94,27 +94,35 @@ final class H2Space {
 	 * delay, a longer retention time, or that no space is reused. A lazy query registers
 	 * no version, so only the retention time keeps its rows.
 	 */
-	private boolean isAllowed(SessionLocal[] sessions) {
-		FileStore<?> file = this.store.getFileStore();
+	static boolean isAllowed(MVStore store, SessionLocal[] sessions) {
+		FileStore<?> file = store.getFileStore();
 		return file.isSpaceReused() && file.getAutoCommitDelay() == 0
 				&& file.getRetentionTime() <= file.getDefaultRetentionTime()
 				&& Arrays.stream(sessions).noneMatch(SessionLocal::isLazyQueryExecution);
 	}
 
-	/** No commit can run meanwhile, so none sees the changed settings. */
 	private void round(int versionsInUse) {
-		int retention = this.store.getRetentionTime();
-		this.store.setRetentionTime(0);
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP + versionsInUse);
 		try {
-			this.store.getFileStore().dropUnusedChunks();
-			if (++this.rounds % ROUNDS_PER_COMPACTION == 0) {
-				this.store.compact(FILL_PERCENT, MOVED_BYTES);
+			free(this.store, ++this.rounds % ROUNDS_PER_COMPACTION == 0);
+		}
+		finally {
+			this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
+		}
+	}
+
+	/** Needs the lock of the store, so that no commit sees the changed setting. */
+	static void free(MVStore store, boolean compact) {
+		int retention = store.getRetentionTime();
+		store.setRetentionTime(0);
+		try {
+			store.getFileStore().dropUnusedChunks();
+			if (compact) {
+				store.compact(FILL_PERCENT, MOVED_BYTES);
 			}
 		}
 		finally {
-			this.store.setRetentionTime(retention);
-			this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
+			store.setRetentionTime(retention);
 		}
 	}
 

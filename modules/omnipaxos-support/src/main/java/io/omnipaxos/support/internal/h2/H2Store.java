@@ -18,8 +18,6 @@ import org.h2.engine.Constants;
 import org.h2.engine.Database;
 import org.h2.engine.DbSettings;
 import org.h2.engine.Session;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.message.DbException;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -27,8 +25,6 @@ import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import static io.omnipaxos.support.internal.h2.PrivateMembers.field;
 import static io.omnipaxos.support.internal.h2.PrivateMembers.method;
@@ -39,8 +35,6 @@ import static io.omnipaxos.support.internal.h2.PrivateMembers.method;
  * without it.
  */
 final class H2Store {
-
-	private static final Logger logger = LoggerFactory.getLogger(H2Store.class);
 
 	/** The build of H2 2.5.252. */
 	private static final int MOVES_SAFELY = 252;
@@ -68,7 +62,7 @@ final class H2Store {
 
 	private final Field committing = field(MVStore.class, "storeOperationInProgress", AtomicBoolean.class);
 
-	private final RootLocks roots = new RootLocks();
+	private final RootLocks roots = new RootLocks(constant("VERSION_MINOR") < 5);
 
 	private final Field sessionLock = field(Session.class, "lock", ReentrantLock.class);
 
@@ -87,29 +81,9 @@ final class H2Store {
 
 	/** Returns {@code null} unless the database is a file that this process writes. */
 	static @Nullable H2Store of(Connection connection) throws SQLException, ReflectiveOperationException {
-		if (!(unwrapped(connection) instanceof JdbcConnection own)
-				|| !(own.getSession() instanceof SessionLocal session)) {
-			return null;
-		}
-		try {
-			Database database = session.getDatabase();
-			return (database.getStore().getMvStore().getFileStore() instanceof SingleFileStore file
-					&& !file.isReadOnly()) ? new H2Store(database, file) : null;
-		}
-		catch (DbException closed) {
-			throw closed.getSQLException();
-		}
-	}
-
-	/** A proxy may refuse to be unwrapped, or wrap the result again. */
-	private static Connection unwrapped(Connection connection) {
-		try {
-			return connection.unwrap(JdbcConnection.class);
-		}
-		catch (SQLException | UnsupportedOperationException ex) {
-			logger.debug("Can't reach H2 through {}", connection.getClass(), ex);
-			return connection;
-		}
+		Database database = LocalDatabase.of(connection);
+		return (database != null && database.getStore().getMvStore().getFileStore() instanceof SingleFileStore file)
+				? new H2Store(database, file) : null;
 	}
 
 	/** The compiler would put in the value of the version that it has seen. */

@@ -26,9 +26,23 @@ final class RootLocks {
 
 	private final Method unlock;
 
+	private final Method unlockWithVersion;
+
+	private final Method dropOldVersions;
+
+	private final boolean fragileWaits;
+
 	private final Queue<MVMap<?, ?>> locked = new ArrayDeque<>();
 
-	RootLocks() throws NoSuchMethodException {
+	/**
+	 * Creates the locks.
+	 * @param fragileWaits whether this is H2 2.4 or earlier
+	 */
+	RootLocks(boolean fragileWaits) throws NoSuchMethodException {
+		this.fragileWaits = fragileWaits;
+		this.unlockWithVersion = PrivateMembers.method(RootReference.class, "tryUnlockAndUpdateVersion", long.class,
+				int.class);
+		this.dropOldVersions = PrivateMembers.method(MVMap.class, "removeUnusedOldVersions", RootReference.class);
 		this.tryLock = PrivateMembers.method(RootReference.class, "tryLock", int.class);
 		this.unlock = PrivateMembers.method(MVMap.class, "unlockRoot");
 	}
@@ -48,6 +62,19 @@ final class RootLocks {
 				maps.add(0, maps.remove(next));
 				LockSupport.parkNanos(1);
 			}
+		}
+	}
+
+	/**
+	 * H2 is about to give a locked map the version of its commit, which would reset the
+	 * estimate. So this takes the same step before it, and claims the attempts again.
+	 */
+	void keepEstimateHigh(MVMap<?, ?> map) {
+		long version = map.getStore().getCurrentVersion();
+		if (this.fragileWaits && !map.isClosed() && map.flushAndGetRoot().version < version) {
+			invoke(this.tryLock, map.getRoot(), 1);
+			invoke(this.unlockWithVersion, map.getRoot(), version, CLAIMED_ATTEMPTS);
+			invoke(this.dropOldVersions, map, map.getRoot());
 		}
 	}
 

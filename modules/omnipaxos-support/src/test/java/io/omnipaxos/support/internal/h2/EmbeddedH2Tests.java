@@ -24,6 +24,7 @@ import org.h2.index.Cursor;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.mvstore.RootReference;
 import org.h2.table.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,9 +104,7 @@ class EmbeddedH2Tests {
 	void aCommitStoresAllMapsAsOfOneMoment() throws Exception {
 		try (Connection connection = open("")) {
 			EmbeddedH2.protect(connection);
-			MVStore store = ((SessionLocal) connection.unwrap(JdbcConnection.class).getSession()).getDatabase()
-				.getStore()
-				.getMvStore();
+			MVStore store = storeOf(connection);
 			List<String> names = IntStream.range(0, 200).mapToObj((i) -> "counter" + i).toList();
 			List<MVMap<Integer, Long>> maps = names.stream().map(store::<Integer, Long>openMap).toList();
 			maps.forEach((map) -> map.put(0, 0L));
@@ -127,10 +126,10 @@ class EmbeddedH2Tests {
 			connection.setAutoCommit(false);
 			sql.execute("insert into orders values 1, 2");
 			SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-			MVStore store = session.getDatabase().getStore().getMvStore();
+			MVStore store = storeOf(connection);
 			MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
 			int table = session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS").getId();
-			RootLocks roots = new RootLocks();
+			RootLocks roots = new RootLocks(false);
 			roots.lockAll(new ArrayList<>(List.of(store.openMap("table." + table))));
 			FutureTask<Boolean> commit = new FutureTask<>(() -> sql.execute("commit"));
 			try {
@@ -148,6 +147,36 @@ class EmbeddedH2Tests {
 			EmbeddedH2.protect(killed);
 			assertThat(sql.executeUpdate("delete from orders")).isEqualTo(2);
 		}
+	}
+
+	@Test
+	void anInterruptedWriterWaitsForAnotherOne() throws Exception {
+		try (Connection connection = open("")) {
+			EmbeddedH2.protect(connection);
+			MVMap<String, Integer> stock = storeOf(connection).openMap("stock");
+			stock.put("tea", 1);
+			stock.getStore().commit();
+			FutureTask<Integer> write = new FutureTask<>(() -> {
+				Thread.currentThread().interrupt();
+				return stock.put("tea", 2);
+			});
+			Thread writer = new Thread(write);
+
+			PrivateMembers.method(RootReference.class, "tryLock", int.class).invoke(stock.getRoot(), 1);
+			try {
+				writer.start();
+				await().until(() -> write.isDone() || writer.getState() == Thread.State.TIMED_WAITING);
+			}
+			finally {
+				PrivateMembers.method(MVMap.class, "unlockRoot").invoke(stock);
+			}
+
+			assertThat(write.get()).isEqualTo(1);
+		}
+	}
+
+	private static MVStore storeOf(Connection connection) throws SQLException {
+		return LocalDatabase.of(connection).getStore().getMvStore();
 	}
 
 	private static void commitWhileCounting(MVStore store, List<MVMap<Integer, Long>> maps) {
@@ -176,6 +205,24 @@ class EmbeddedH2Tests {
 			assertThat(protect.invoke(null, connection)).isEqualTo(false);
 			assertThat(sql.executeUpdate("create table orders (id int)")).isZero();
 			assertThat(EmbeddedH2.protect(connection)).isTrue();
+		}
+	}
+
+	@Test
+	void aVersionThatLacksAClassStillReusesItsSpace() throws Exception {
+		try (URLClassLoader loader = new WithoutFileStore();
+				Connection connection = open("");
+				Statement sql = connection.createStatement()) {
+			Method sync = loader.loadClass(EmbeddedH2.class.getName())
+				.getMethod("syncAndReclaim", Connection.class, long.class);
+			sql.execute("create table orders (id int primary key)");
+
+			for (long id = 1; id <= 300; id++) {
+				sql.execute("insert into orders values " + id);
+				sync.invoke(null, connection, id);
+			}
+
+			assertThat(Files.size(this.directory.resolve("shop.mv.db"))).isLessThan(300 * 2048);
 		}
 	}
 
