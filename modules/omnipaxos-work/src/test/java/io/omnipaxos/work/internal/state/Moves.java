@@ -224,7 +224,8 @@ final class Moves {
 	private Actor caller() {
 		String id = anyId();
 		List<WorkflowRow> found = new ArrayList<>();
-		return lookingUp(() -> found.addAll(this.rows.containsKey(id) ? List.of(this.rows.get(id)) : List.of()),
+		return lookingUp(() -> {
+		}, () -> found.addAll(this.rows.containsKey(id) ? List.of(this.rows.get(id)) : List.of()),
 				(seen) -> load(seen, found, found.isEmpty() ? List.of(id) : List.of()), () -> call(id));
 	}
 
@@ -232,23 +233,31 @@ final class Moves {
 	private Actor refiller() {
 		List<WorkflowRow> found = new ArrayList<>();
 		long[] seen = { -1 };
-		long passed = archive().backlogs.getOrDefault(METHOD, new Backlog()).passed;
+		long[] passed = { passed() };
+		Runnable position = () -> passed[0] = holds(Rule.THE_POSITION_IS_READ_WITH_THE_COUNT) ? passed() : passed[0];
 		Runnable select = () -> this.rows.values()
 			.stream()
 			.filter((row) -> row.head().line().equals(new Line(Line.Kind.BACKLOG, METHOD).name())
-					&& row.head().place() > passed)
+					&& row.head().place() > passed[0])
 			.sorted(Comparator.comparingLong((row) -> row.head().place()))
 			.forEach(found::add);
-		return lookingUp(select, (before) -> seen[0] = load(before, found, List.of()) ? before : -1, () -> {
+		return lookingUp(position, select, (before) -> seen[0] = load(before, found, List.of()) ? before : -1, () -> {
 			boolean current = seen[0] >= 0 && !holds(Rule.AN_ADMISSION_HAS_SEEN_ALL_EVICTIONS);
 			assertThat(apply(new Admit(METHOD, current ? archive().evictions() : seen[0], Admit.ALL, 1))).as("lost")
 				.isZero();
 		});
 	}
 
-	private Actor lookingUp(Runnable select, LongConsumer load, Runnable then) {
+	private long passed() {
+		return archive().backlogs.getOrDefault(METHOD, new Backlog()).passed;
+	}
+
+	private Actor lookingUp(Runnable withCount, Runnable select, LongConsumer load, Runnable then) {
 		long[] seen = new long[1];
-		Runnable count = () -> seen[0] = archive().evictions();
+		Runnable count = () -> {
+			seen[0] = archive().evictions();
+			withCount.run();
+		};
 		return holds(Rule.THE_COUNT_IS_READ_BEFORE_THE_ROW) ? new Actor(count, select, () -> load.accept(seen[0]), then)
 				: new Actor(select, count, () -> load.accept(seen[0]), then);
 	}
@@ -397,7 +406,8 @@ final class Moves {
 
 		THE_ROW_COMES_FIRST, AN_ENTRY_FOLLOWS_THE_ROW, ONLY_A_HIGHER_REVISION_REPLACES_A_ROW, A_LATE_WRITE_IS_REFUSED,
 		ONLY_THE_WRITTEN_REVISION_IS_EVICTED, THE_COUNT_IS_READ_BEFORE_THE_ROW, A_LOAD_IS_REFUSED_AFTER_AN_EVICTION,
-		A_LOAD_IS_REFUSED_AFTER_FORGOTTEN_EVICTIONS, AN_ADMISSION_HAS_SEEN_ALL_EVICTIONS
+		A_LOAD_IS_REFUSED_AFTER_FORGOTTEN_EVICTIONS, AN_ADMISSION_HAS_SEEN_ALL_EVICTIONS,
+		THE_POSITION_IS_READ_WITH_THE_COUNT
 
 	}
 
