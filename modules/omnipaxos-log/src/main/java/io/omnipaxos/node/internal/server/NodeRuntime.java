@@ -372,7 +372,8 @@ public final class NodeRuntime implements TransportHandler {
 			LogBeginnings beginnings = new LogBeginnings(stored.values());
 			for (DefaultReplicatedLog<?> log : this.logs) {
 				Storage storage = Objects.requireNonNull(storages.get(log));
-				OmniPaxosConfig settings = new OmniPaxosConfig(this.config.cluster(), log.config().server());
+				OmniPaxosConfig settings = new OmniPaxosConfig(this.config.cluster(),
+						CacheShare.limit(log.config().server(), this.logs.size(), Runtime.getRuntime().maxMemory()));
 				OmniPaxosConfig config = beginnings.configOf(settings, Objects.requireNonNull(stored.get(log)));
 				opened.put(log.name(), LogBeginnings.opening(stored, () -> open(log.type(), config, storage)));
 				// From now on, the replica closes it.
