@@ -33,7 +33,6 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 
 	private final AtomicBoolean committing;
 
-	/** Guarded by the lock of the store. */
 	private final RootLocks roots;
 
 	ConsistentMaps(Map<Integer, MVMap<?, ?>> maps, ReentrantLock storeLock, AtomicBoolean committing, RootLocks roots) {

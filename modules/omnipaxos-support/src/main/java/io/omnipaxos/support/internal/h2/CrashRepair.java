@@ -7,6 +7,7 @@ import java.util.Iterator;
 
 import org.h2.mvstore.Chunk;
 import org.h2.mvstore.FileStore;
+import org.h2.mvstore.MVMap;
 import org.h2.mvstore.db.Store;
 import org.h2.mvstore.tx.Transaction;
 import org.h2.mvstore.tx.TransactionStore;
@@ -20,6 +21,8 @@ final class CrashRepair {
 	private final Field deadChunks = field(FileStore.class, "deadChunks", Deque.class);
 
 	private final Field session = field(Transaction.class, "ownerId", int.class);
+
+	private final Field changedMap = field(Class.forName("org.h2.mvstore.tx.Record"), "mapId", int.class);
 
 	private final Method commit = method(TransactionStore.class, "commit", Transaction.class, boolean.class);
 
@@ -36,13 +39,28 @@ final class CrashRepair {
 		TransactionStore transactions = store.getTransactionStore();
 		for (Transaction open : transactions.getOpenTransactions()) {
 			if (open.getStatus() == Transaction.STATUS_COMMITTED && this.session.getInt(open) == 0) {
+				MVMap<?, ?> undoLog = store.getMvStore().openMap("undoLog." + open.getId());
+				if (changesSchema(undoLog)) {
+					// H2 has loaded the schema without it, and the file has to agree.
+					continue;
+				}
 				// H2 2.4 has applied the undo log, and only leaves the transaction open.
-				if (!store.getMvStore().openMap("undoLog." + open.getId()).isEmpty()) {
+				if (!undoLog.isEmpty()) {
 					this.commit.invoke(transactions, open, true);
 				}
 				this.end.invoke(transactions, open, true);
 			}
 		}
+	}
+
+	private boolean changesSchema(MVMap<?, ?> undoLog) throws IllegalAccessException {
+		int schema = undoLog.getStore().openMap("table.0").getId();
+		for (Object change : undoLog.values()) {
+			if (this.changedMap.getInt(change) == schema) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**

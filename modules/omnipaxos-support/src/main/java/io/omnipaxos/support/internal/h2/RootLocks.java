@@ -11,7 +11,7 @@ import org.h2.mvstore.RootReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that one thread has on the roots of maps. Nobody else can change those maps.
+ * Locks the roots of maps, so that nobody else can change those maps.
  */
 final class RootLocks {
 
@@ -30,8 +30,11 @@ final class RootLocks {
 
 	private final Method dropOldVersions;
 
+	private final Method isSingleWriter;
+
 	private final boolean fragileWaits;
 
+	/** The maps that a commit has locked. Guarded by the lock of the store. */
 	private final Queue<MVMap<?, ?>> locked = new ArrayDeque<>();
 
 	/**
@@ -39,12 +42,13 @@ final class RootLocks {
 	 * @param fragileWaits whether this is H2 2.4 or earlier
 	 */
 	RootLocks(boolean fragileWaits) throws NoSuchMethodException {
-		this.fragileWaits = fragileWaits;
+		this.tryLock = PrivateMembers.method(RootReference.class, "tryLock", int.class);
+		this.unlock = PrivateMembers.method(MVMap.class, "unlockRoot");
 		this.unlockWithVersion = PrivateMembers.method(RootReference.class, "tryUnlockAndUpdateVersion", long.class,
 				int.class);
 		this.dropOldVersions = PrivateMembers.method(MVMap.class, "removeUnusedOldVersions", RootReference.class);
-		this.tryLock = PrivateMembers.method(RootReference.class, "tryLock", int.class);
-		this.unlock = PrivateMembers.method(MVMap.class, "unlockRoot");
+		this.isSingleWriter = PrivateMembers.method(MVMap.class, "isSingleWriter");
+		this.fragileWaits = fragileWaits;
 	}
 
 	/**
@@ -72,20 +76,34 @@ final class RootLocks {
 	void keepEstimateHigh(MVMap<?, ?> map) {
 		long version = map.getStore().getCurrentVersion();
 		if (this.fragileWaits && !map.isClosed() && map.flushAndGetRoot().version < version) {
-			invoke(this.tryLock, map.getRoot(), 1);
+			lock(map);
 			invoke(this.unlockWithVersion, map.getRoot(), version, CLAIMED_ATTEMPTS);
 			invoke(this.dropOldVersions, map, map.getRoot());
 		}
 	}
 
 	void unlockFirst() {
-		invoke(this.unlock, this.locked.remove());
+		unlock(this.locked.remove());
 	}
 
 	void unlockAll() {
 		while (!this.locked.isEmpty()) {
 			unlockFirst();
 		}
+	}
+
+	void lock(MVMap<?, ?> map) {
+		while (invoke(this.tryLock, map.getRoot(), 1) == null) {
+			LockSupport.parkNanos(1);
+		}
+	}
+
+	void unlock(MVMap<?, ?> map) {
+		invoke(this.unlock, map);
+	}
+
+	boolean hasSingleWriter(MVMap<?, ?> map) {
+		return Boolean.TRUE.equals(invoke(this.isSingleWriter, map));
 	}
 
 	private static @Nullable Object invoke(Method method, Object target, Object... arguments) {

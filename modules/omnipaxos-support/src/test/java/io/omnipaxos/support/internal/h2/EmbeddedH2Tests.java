@@ -12,19 +12,19 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
+import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.index.Cursor;
 import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
-import org.h2.mvstore.RootReference;
 import org.h2.table.Table;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,9 +115,6 @@ class EmbeddedH2Tests {
 		}
 	}
 
-	/**
-	 * The commit has to wait for its table, while its undo log is marked as committed.
-	 */
 	@Test
 	void aTransactionThatWasStoredDuringItsCommitIsCompleted() throws Exception {
 		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
@@ -126,22 +123,9 @@ class EmbeddedH2Tests {
 			connection.setAutoCommit(false);
 			sql.execute("insert into orders values 1, 2");
 			SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-			MVStore store = storeOf(connection);
-			MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
-			int table = session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS").getId();
-			RootLocks roots = new RootLocks(false);
-			roots.lockAll(new ArrayList<>(List.of(store.openMap("table." + table))));
-			FutureTask<Boolean> commit = new FutureTask<>(() -> sql.execute("commit"));
-			try {
-				new Thread(commit).start();
-				await().until(() -> undoLog.size() == 3);
-				store.commit();
-				Files.copy(this.directory.resolve("shop.mv.db"), this.directory.resolve("shop-killed.mv.db"));
-			}
-			finally {
-				roots.unlockAll();
-			}
-			commit.get();
+
+			copyDuringCommit(connection,
+					session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS").getId());
 		}
 		try (Connection killed = open("shop-killed", ""); Statement sql = killed.createStatement()) {
 			EmbeddedH2.protect(killed);
@@ -162,17 +146,89 @@ class EmbeddedH2Tests {
 			});
 			Thread writer = new Thread(write);
 
-			PrivateMembers.method(RootReference.class, "tryLock", int.class).invoke(stock.getRoot(), 1);
+			RootLocks roots = new RootLocks(false);
+			roots.lock(stock);
 			try {
 				writer.start();
 				await().until(() -> write.isDone() || writer.getState() == Thread.State.TIMED_WAITING);
 			}
 			finally {
-				PrivateMembers.method(MVMap.class, "unlockRoot").invoke(stock);
+				roots.unlock(stock);
 			}
 
 			assertThat(write.get()).isEqualTo(1);
 		}
+	}
+
+	/** A rollback does that when much is unsaved. */
+	@Test
+	void aWriterWaitsForTheStoreWithoutTheRootOfItsUndoLog() throws Exception {
+		try (Connection connection = open("")) {
+			EmbeddedH2.protect(connection);
+			MVStore store = storeOf(connection);
+			MVMap<Long, String> undoLog = store.openMap("undo", new MVMap.Builder<Long, String>().singleWriter());
+			RootLocks roots = new RootLocks(false);
+			FutureTask<Boolean> rollback = new FutureTask<>(() -> {
+				roots.lock(undoLog);
+				store.commit();
+				boolean lockedAgain = undoLog.getRoot().isLockedByCurrentThread();
+				roots.unlock(undoLog);
+				return lockedAgain;
+			});
+			Thread writer = new Thread(rollback);
+
+			store.executeFilestoreOperation(() -> {
+				writer.start();
+				await().until(() -> writer.getState() == Thread.State.WAITING);
+				assertThat(CompletableFuture.runAsync(() -> undoLog.put(1L, "change")))
+					.succeedsWithin(Duration.ofMinutes(1));
+			});
+
+			assertThat(rollback.get()).isTrue();
+		}
+	}
+
+	@Test
+	void aChangeOfTheSchemaThatWasStoredDuringItsCommitLosesNoLaterRow() throws Exception {
+		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
+			EmbeddedH2.protect(connection);
+			sql.execute("create table orders (id int)");
+			SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+			Database database = session.getDatabase();
+			database.removeMeta(session, database.getMainSchema().getTableOrView(session, "ORDERS").getId());
+
+			copyDuringCommit(connection, 0);
+		}
+		for (int start = 1; start <= 2; start++) {
+			try (Connection killed = open("shop-killed", ""); Statement sql = killed.createStatement()) {
+				EmbeddedH2.protect(killed);
+				sql.execute("create table if not exists orders (id int); insert into orders values 1");
+
+				assertThat(sql.executeUpdate("update orders set id = 2")).isEqualTo(start);
+			}
+		}
+	}
+
+	/** The commit has to wait for a table, while its undo log is marked as committed. */
+	private void copyDuringCommit(Connection connection, int tableId) throws Exception {
+		SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+		MVStore store = storeOf(connection);
+		MVMap<?, ?> undoLog = store.openMap("undoLog." + session.getTransaction().getId());
+		MVMap<?, ?> table = store.openMap("table." + tableId);
+		int changes = undoLog.size();
+		FutureTask<Boolean> commit = new FutureTask<>(() -> session.commit(false), true);
+		RootLocks roots = new RootLocks(false);
+		roots.lock(table);
+		try {
+			new Thread(commit).start();
+			await().until(() -> undoLog.size() > changes);
+			store.commit();
+			Files.copy(this.directory.resolve("shop.mv.db"), this.directory.resolve("shop-killed.mv.db"));
+		}
+		finally {
+			roots.unlock(table);
+		}
+		commit.get();
 	}
 
 	private static MVStore storeOf(Connection connection) throws SQLException {
