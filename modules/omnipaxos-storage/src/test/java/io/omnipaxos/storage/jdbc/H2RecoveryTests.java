@@ -14,6 +14,7 @@ import java.util.Random;
 
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.mvstore.DataUtils;
+import org.h2.Driver;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * A copy of the file between two commits is the same as the file of a process that was
@@ -63,6 +65,7 @@ class H2RecoveryTests {
 	/** They may still be in the file, with the numbers of later ones. */
 	@Test
 	void commitsThatH2HasLostBeforeDoNotComeBack() throws Exception {
+		assumeThat(new Driver().getMinorVersion()).as("H2 2.4 loses no commit in this way").isGreaterThan(4);
 		Random random = new Random(SEED);
 		int lost = 0;
 		try (Connection connection = open("live"); Statement statement = connection.createStatement()) {
