@@ -2,6 +2,8 @@ package io.omnipaxos.benchmarks.capacity;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
@@ -11,6 +13,7 @@ import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.Inspection.Selection;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -21,6 +24,9 @@ import org.springframework.web.bind.annotation.RestController;
 record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	private static final int SAMPLES = 100;
+
+	/** So many exceed the share of their line, without which none would leave the heap. */
+	private static final int APPROVALS = (int) (Runtime.getRuntime().maxMemory() / 16 / (Shop.VALUE.length() + 1000));
 
 	/** More would wait for a thread in a backlog, which another kind measures. */
 	private static final int MAX_RUNNING = 1000;
@@ -65,17 +71,19 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	@PostMapping("/await")
 	void await(int from) {
-		all(from, SAMPLES, (number) -> this.work.start("approval-" + number, Workflows::approval, Shop.text(number)));
+		all(from, APPROVALS, (number) -> this.work.start("approval-" + number, Workflows::approval, Shop.text(number)));
 	}
 
 	/** Returns -1 if the heap had room for these workflows, so that they have no rows. */
 	@PostMapping("/answer")
-	long answer(int from) {
-		if (rows("approval", State.WAITING) < SAMPLES) {
+	long answer() {
+		List<@Nullable String> ids = this.jdbc.sql("SELECT id FROM omnipaxos_workflow WHERE method = 'approval' AND state = 'WAITING'")
+			.query(String.class).list();
+		if (ids.size() < SAMPLES) {
 			return -1;
 		}
 		return median((sample) -> {
-			String id = "approval-" + (from + sample);
+			String id = Objects.requireNonNull(ids.get(sample));
 			Instant sent = Instant.now();
 			this.work.answer(id, "approval", true).join();
 			return Duration.between(sent, this.work.result(id, Instant.class).join()).toNanos();
