@@ -75,10 +75,8 @@
 		<error-prone.version>2.42.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<!-- Tags of the tests that only ".ci/run long" runs. -->
-		<tags.long>faults | programs | rules | slow | soak | specification</tags.long>
 		<!-- What Surefire and Failsafe run, by tag. The profile "full" adds what takes longer. -->
-		<groups>!(full | ${tags.long})</groups>
+		<groups>!(full | long | protocol)</groups>
 		<!-- What tests print is in target/*-reports. The build only shows failures, and a summary. -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<surefire.printSummary>false</surefire.printSummary>
@@ -323,6 +321,11 @@
 					<version>${spring-boot.version}</version>
 				</plugin>
 				<plugin>
+					<groupId>org.codehaus.mojo</groupId>
+					<artifactId>exec-maven-plugin</artifactId>
+					<version>3.5.0</version>
+				</plugin>
+				<plugin>
 					<groupId>io.spring.javaformat</groupId>
 					<artifactId>spring-javaformat-maven-plugin</artifactId>
 					<version>${spring-javaformat.version}</version>
@@ -423,8 +426,12 @@
 			<!-- All tests of an ordinary change, as CI runs them. -->
 			<id>full</id>
 			<properties>
-				<groups>!(${tags.long})</groups>
+				<groups>!(long | protocol)</groups>
 			</properties>
+			<modules>
+				<!-- It downloads the systems that it compares. -->
+				<module>benchmarks</module>
+			</modules>
 		</profile>
 		<profile>
 			<!-- A test that -Dtest names runs whatever its tag is, and shows its output. -->
@@ -468,7 +475,6 @@
 				</property>
 			</activation>
 			<modules>
-				<module>benchmarks</module>
 				<module>benchmarks/capacity</module>
 				<module>examples/manual</module>
 				<module>system-tests</module>
@@ -604,7 +610,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- What a public repository asks for; ".ci/run long release" checks that it is there. -->
+			<!-- What a public repository asks for; ".ci/try-release" checks that it is there. -->
 			<id>release</id>
 			<properties>
 				<javadoc.excluded>*.internal:*.internal.*</javadoc.excluded>
@@ -635,6 +641,24 @@
 											<regexMessage>A release is built one module at a time: add -T1</regexMessage>
 										</requireProperty>
 									</rules>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<!-- The long tests themselves try a release up to the phase before. -->
+								<id>long-tests</id>
+								<inherited>false</inherited>
+								<phase>install</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>${project.basedir}/.ci/require-long</executable>
 								</configuration>
 							</execution>
 						</executions>

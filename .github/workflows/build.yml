@@ -39,24 +39,14 @@ jobs:
             **/target/*-reports
             system-tests/target/processes/**/*.log
 
-  parts:
+  nightly:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    outputs:
-      names: ${{ steps.list.outputs.names }}
-    steps:
-      - uses: actions/checkout@v5
-      - id: list
-        run: echo "names=$(.ci/run parts | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
-
-  long:
-    needs: parts
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 300
     strategy:
       fail-fast: false
       matrix:
-        part: ${{ fromJSON(needs.parts.outputs.names) }}
+        tier: [long, protocol]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -66,11 +56,11 @@ jobs:
           distribution: temurin
           java-version: 17
       # Network namespaces, name servers and small disks need root.
-      - run: sudo --preserve-env=JAVA_HOME,PATH .ci/run long ${{ matrix.part }}
+      - run: sudo --preserve-env=JAVA_HOME,PATH .ci/run ${{ matrix.tier }}
       - if: failure()
         uses: actions/upload-artifact@v5
         with:
-          name: reports-${{ matrix.part }}
+          name: reports-${{ matrix.tier }}
           path: |
             **/target/*-reports
             system-tests/target/processes/**/*.log

@@ -225,7 +225,8 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * @param maxPiece Maximum size of entries or snapshot data in one message.
 	 * @param window Maximum size of entries that a follower has not confirmed yet.
 	 * @param cache Maximum size of decided entries in memory for followers that are
-	 * slightly behind, at most 8,192 entries. With the default, all logs together take at most an eighth of the heap.
+	 * slightly behind, at most 8,192 entries. With the default, all logs together take at
+	 * most an eighth of the heap.
 	 */
 	public record Limits(@DefaultValue("1MB") DataSize maxEntrySize, @DefaultValue("16MB") DataSize maxPending,
 			@DefaultValue("16MB") DataSize maxUndecided, @DefaultValue("512KB") DataSize maxPiece,

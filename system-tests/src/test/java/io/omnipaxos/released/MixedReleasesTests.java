@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class MixedReleasesTests {
 	void readsAreLinearizableOverLeaderChangesStopSignsAndFlexibleQuorums() throws IOException {
 		Set<String> seen = new HashSet<>();
 		try (PreviousCore previous = new PreviousCore()) {
-			for (long seed = 0; seed < Long.getLong("omnipaxos.mixed.seeds", 40); seed++) {
+			for (long seed = 0; seed < Effort.times(40); seed++) {
 				assertThatNoException().as("seed %s", seed)
 					.isThrownBy(new MixedCluster(seed, previous, seen::add)::run);
 			}

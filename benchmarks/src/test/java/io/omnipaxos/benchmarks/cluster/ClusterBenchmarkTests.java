@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that clusters of processes are measured, but not how fast they are. */
-@Tag("slow")
+@Tag("long")
 class ClusterBenchmarkTests {
 
 	@TempDir

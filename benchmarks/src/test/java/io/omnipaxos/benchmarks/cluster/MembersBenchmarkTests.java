@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that nodes are replaced, but not how long that takes. */
-@Tag("slow")
+@Tag("long")
 class MembersBenchmarkTests {
 
 	@TempDir

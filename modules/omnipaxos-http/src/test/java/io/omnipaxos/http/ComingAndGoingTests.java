@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * unauthenticated client gets no data, and no connection is made to an address that only
  * such a client has sent.
  */
-@Tag("slow")
+@Tag("long")
 class ComingAndGoingTests {
 
 	private static final NodeId ONE = new NodeId(1);

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A connection can be lost without either end being notified. A node that receives
  * nothing makes the peer reopen its stream, although the peer itself receives everything.
  */
-@Tag("slow")
+@Tag("long")
 class DeadConnectionTests {
 
 	private static final NodeId ONE = new NodeId(1);

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,11 @@ import static org.assertj.core.api.Assertions.fail;
  * Sends questions and streams with modified headers over real sockets. A node must only
  * accept senders that have proven the exact headers, and messages of others must not
  * reach a log. A failure message contains the seed, with which
- * {@code -Domnipaxos.fuzz.seed} repeats the run. With {@code -Domnipaxos.fuzz.minutes},
- * the test uses new seeds for that time.
+ * {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
 class HandshakeFuzzTests {
 
-	private static final int ROUNDS = 400;
+	private static final int ROUNDS = Effort.times(400);
 
 	/** Eight streams of each peer, and some that are just ending. */
 	private static final int MOST_READERS = 18;
@@ -61,16 +60,11 @@ class HandshakeFuzzTests {
 			round(only);
 			return;
 		}
-		long begun = System.nanoTime();
-		long length = TimeUnit.MINUTES.toNanos(Long.getLong("omnipaxos.fuzz.minutes", 0));
-		long fresh = System.currentTimeMillis();
-		int rounds = 0;
-		while (rounds < ROUNDS || System.nanoTime() - begun < length) {
-			round((rounds < ROUNDS) ? rounds : fresh + rounds);
-			rounds++;
+		for (int seed = 0; seed < ROUNDS; seed++) {
+			round(seed);
 		}
 
-		assertThat(this.refused).as("mutations that matter").isBetween(rounds / 2, rounds - 1);
+		assertThat(this.refused).as("mutations that matter").isBetween(ROUNDS / 2, ROUNDS - 1);
 		assertThat(this.node.peerStorageIds.peerStorageId(new NodeId(2))).hasValue("storage-of-2");
 		assertThat(this.node.peerStorageIds.peerStorageId(new NodeId(3))).isEmpty();
 		assertThat(readers()).as("threads that read streams").isLessThanOrEqualTo(MOST_READERS);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The web server also has to complete a stream whose connection is lost. Otherwise, the
  * stream would delay each graceful shutdown until its timeout.
  */
-@Tag("slow")
+@Tag("long")
 class LostStreamsTests {
 
 	private static final int STREAMS = 10;

@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Three nodes that are only connected through nginx, which runs in its own process on the
  * loopback interface, with its own configuration.
  */
-@Tag("programs")
+@Tag("long")
 class NginxTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(NginxTests.class);

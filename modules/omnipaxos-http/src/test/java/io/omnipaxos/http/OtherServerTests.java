@@ -16,7 +16,7 @@ import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Peer streams work in other servlet containers than Tomcat. */
-@Tag("slow")
+@Tag("long")
 class OtherServerTests {
 
 	private final RecordingHandler one = new RecordingHandler();

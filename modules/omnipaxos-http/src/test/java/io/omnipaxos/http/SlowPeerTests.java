@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A slow peer is neither given up nor left without heartbeats.
  */
-@Tag("slow")
+@Tag("long")
 class SlowPeerTests {
 
 	private static final NodeId ONE = new NodeId(1);

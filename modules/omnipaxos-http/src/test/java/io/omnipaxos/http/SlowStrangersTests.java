@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * ones can be opened, no threads remain blocked, and the web server closes all of these
  * connections.
  */
-@Tag("slow")
+@Tag("long")
 class SlowStrangersTests {
 
 	/** Few, so that blocked threads have an effect. */

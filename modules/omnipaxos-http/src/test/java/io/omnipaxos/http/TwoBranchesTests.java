@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Node 3 is cut off and continues alone. Then it meets the others again. */
-@Tag("slow")
+@Tag("long")
 @ParameterizedClass
 @ValueSource(booleans = { true, false })
 class TwoBranchesTests {

@@ -184,7 +184,7 @@ class SharedStorageNodeTests {
 	}
 
 	@Test
-	@Tag("faults")
+	@Tag("long")
 	void anInstanceStartsRightAfterOneOfADistantReleaseWasKilled() {
 		this.database.connect().renew(new NodeId(99), "killed", Map.of());
 

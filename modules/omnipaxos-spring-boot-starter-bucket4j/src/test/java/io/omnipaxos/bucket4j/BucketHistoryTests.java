@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** All clients use one key, and move to the next when it has no tokens left. */
-@Tag("faults")
+@Tag("long")
 @OmniPaxosTest(classes = Limits.class)
 class BucketHistoryTests {
 

@@ -25,7 +25,7 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The database has a rising version for each key. */
-@Tag("faults")
+@Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
 @OmniPaxosTest(classes = Shop.class)
 class CacheHistoryTests {

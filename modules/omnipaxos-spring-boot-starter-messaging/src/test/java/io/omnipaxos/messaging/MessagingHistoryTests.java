@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Each thread of each life of an instance is a sender, and numbers its events. */
-@Tag("faults")
+@Tag("long")
 @OmniPaxosTest(classes = News.class)
 class MessagingHistoryTests {
 

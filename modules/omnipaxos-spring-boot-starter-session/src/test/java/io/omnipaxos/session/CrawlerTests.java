@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -23,14 +24,14 @@ import static org.awaitility.Awaitility.await;
  * A crawler that makes 100 requests a second for an hour, without the pauses. No session
  * expires meanwhile, so only the limit removes them.
  */
-@Tag("faults")
+@Tag("long")
 @OmniPaxosTest(nodes = 1, classes = CrawlerTests.Application.class, web = true,
 		properties = { "server.address=127.0.0.1", "spring.session.timeout=1d", "omnipaxos.session.max-size=4MB" })
 class CrawlerTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(CrawlerTests.class);
 
-	private static final int SESSIONS = Integer.getInteger("omnipaxos.crawler.sessions", 360_000);
+	private static final int SESSIONS = Effort.times(360_000);
 
 	private static final int ROUNDS = 10;
 

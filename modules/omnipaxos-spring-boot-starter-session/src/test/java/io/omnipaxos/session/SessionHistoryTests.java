@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Clients at all instances share a few sessions. Each thread counts in its own attribute.
  */
-@Tag("faults")
+@Tag("long")
 @OmniPaxosTest(classes = Site.class, web = true, properties = "server.address=127.0.0.1")
 class SessionHistoryTests {
 

@@ -10,6 +10,7 @@ import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StoredState;
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.storage.NaiveLog;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 @Tag("full")
 class CrashTests {
 
-	private static final int KILLS = Integer.getInteger("omnipaxos.test.kills", 2);
+	private static final int KILLS = Effort.times(2);
 
 	private static final int MOST_REPORTS = 40;
 

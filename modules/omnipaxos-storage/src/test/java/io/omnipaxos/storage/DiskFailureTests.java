@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * A disk fails while a storage writes to it. The write has to fail with the reason, and
  * all earlier data have to exist after the disk is repaired.
  */
-@Tag("slow")
+@Tag("long")
 class DiskFailureTests {
 
 	private static final String LOG = "accounts";

@@ -19,7 +19,7 @@ import org.postgresql.ds.PGConnectionPoolDataSource;
  * The disk of a running node fails. The node has to stop answering with the reason, and
  * to continue after it is restarted with a repaired disk.
  */
-@Tag("slow")
+@Tag("long")
 class NodeDiskFailureTests {
 
 	private static final int MEGABYTES = 160;

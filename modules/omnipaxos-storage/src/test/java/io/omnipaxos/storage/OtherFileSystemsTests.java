@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * The file storage on file systems that refuse some operations. {@code strace} makes the
  * system calls of a writing process fail as they do there.
  */
-@Tag("slow")
+@Tag("long")
 class OtherFileSystemsTests {
 
 	private static final int WRITES = 40;

@@ -17,7 +17,7 @@ import io.omnipaxos.test.simulation.Trace;
  * {@code --verbose} prints all events.
  *
  * @deprecated the tests try fresh seeds, print what has failed, and repeat it:
- * {@code .ci/run long soak}
+ * {@code .ci/run long}
  */
 @Deprecated(since = "0.1.0")
 public final class Soak {

@@ -2,6 +2,7 @@ package io.omnipaxos.work;
 
 import java.util.stream.LongStream;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -9,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 /** Seeded histories of an {@link Auction}. */
 class AuctionTests {
 
-	private static final int SEEDS = Integer.getInteger("omnipaxos.auctions", 5);
+	private static final int SEEDS = Effort.times(5);
 
 	@Test
 	void noMessageIsLostEachLoserIsUndoneAndProgressNeverGoesBack() {

@@ -6,6 +6,7 @@ import java.util.stream.LongStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.work.Trip.Change;
 import io.omnipaxos.work.WorkStatus.State;
 import org.junit.jupiter.api.AfterAll;
@@ -19,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Seeded histories of a {@link Family}, in which two releases take turns. */
 class FamilyTests {
 
-	private static final int SEEDS = Integer.getInteger("omnipaxos.families", 20);
+	private static final int SEEDS = Effort.times(20);
 
 	private static final Logger logger = (Logger) LoggerFactory.getLogger(Steps.class.getPackageName());
 

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.work.WorkStatus.State;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Works that two releases run in turn, on three nodes with random faults from a seed.
  */
-@Tag("faults")
+@Tag("long")
 class HistoryTests {
 
-	private static final int SECONDS = Integer.getInteger("omnipaxos.works.seconds", 60);
+	private static final int SECONDS = Effort.times(60);
 
 	private static final long SEED = Long.getLong("omnipaxos.works.seed", System.nanoTime());
 

@@ -3,6 +3,7 @@ package io.omnipaxos.work;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 /** Seeded histories of {@link Twins}. */
 class TwinsTests {
 
-	private static final int SEEDS = Integer.getInteger("omnipaxos.twins", 20);
+	private static final int SEEDS = Effort.times(20);
 
 	@Test
 	void aWorkflowBehavesTheSameInTheHeapAndInTheTable() {

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A cluster gets other nodes, as described in docs/log/members.md: its configuration is
  * ended, and its logs continue in the next.
  */
-@Tag("faults")
+@Tag("long")
 class NextConfigurationTests {
 
 	@TempDir

@@ -64,7 +64,7 @@ class FirstMigrationTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	@EnabledIf("io.omnipaxos.test.internal.DatabaseServer#hasMySql")
 	void allMigrationsRunOnMySql(@TempDir Path directory) throws IOException {
 		try (DatabaseServer mySql = DatabaseServer.mySql(directory.resolve("data"), FreePorts.take())) {

@@ -64,7 +64,7 @@ class OrdinaryServiceTests {
 
 	@ParameterizedTest
 	@EnumSource
-	@Tag("faults")
+	@Tag("long")
 	void servesAgainWithinThirtySecondsAfterEachTrouble(Kind kind) throws Exception {
 		this.recovery = Duration.ofSeconds(30);
 		run(kind, Duration.ofMinutes(1));

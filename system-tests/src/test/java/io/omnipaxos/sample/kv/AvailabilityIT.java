@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Clients always get an answer in time, also while nodes are stopped or suspended. */
 @OnSharedCluster
-@Tag("faults")
+@Tag("long")
 class AvailabilityIT {
 
 	/** The maximum wait in the sample, and some time for a busy machine. */

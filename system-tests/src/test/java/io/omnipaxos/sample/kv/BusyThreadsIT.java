@@ -26,7 +26,7 @@ import static org.awaitility.Awaitility.await;
  * than all timeouts of the protocol and its streams. Heartbeats continue, and appends of
  * the application are decided: open streams need none of these threads.
  */
-@Tag("faults")
+@Tag("long")
 class BusyThreadsIT {
 
 	private static final int THREADS = 4;

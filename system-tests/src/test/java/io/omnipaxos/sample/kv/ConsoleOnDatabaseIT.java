@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * An operator looks at an instance that was started after another one has run into
  * trouble. They only share a database.
  */
-@Tag("slow")
+@Tag("long")
 @ResourceLock(ManifestTests.LOGGING)
 class ConsoleOnDatabaseIT {
 

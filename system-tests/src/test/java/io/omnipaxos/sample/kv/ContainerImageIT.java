@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * because it does not need the shared cluster.
  */
 @Order(Integer.MAX_VALUE)
-@Tag("programs")
+@Tag("long")
 class ContainerImageIT {
 
 	@Test

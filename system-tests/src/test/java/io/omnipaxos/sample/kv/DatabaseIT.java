@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-import static io.omnipaxos.sample.kv.Rounds.LENGTH;
 import static io.omnipaxos.sample.kv.Rounds.OUTAGE;
 import static io.omnipaxos.sample.kv.Rounds.PATIENCE;
 import static io.omnipaxos.sample.kv.Rounds.SEED;
@@ -26,7 +25,7 @@ import static org.awaitility.Awaitility.await;
  * Instances that share a PostgreSQL fail, and so does the database, in {@link Rounds}. A
  * third of the time is behind PgBouncer.
  */
-@Tag("faults")
+@Tag("long")
 class DatabaseIT {
 
 	private static final int PODS = 3;
@@ -68,7 +67,7 @@ class DatabaseIT {
 	void nothingIsLost() throws IOException {
 		startPods(this.database.url());
 
-		this.rounds.repeat(LENGTH.multipliedBy(2).dividedBy(3), new Trouble("all are killed", this::killAll),
+		this.rounds.repeat(new Trouble("all are killed", this::killAll),
 				new Trouble("down and up, with the database", this::downAndUp),
 				new Trouble("scaled to 0 and back", this::scaleToZero),
 				new Trouble("one is frozen", this.rounds::freeze), new Trouble("all are frozen", this::freezeAll),
@@ -84,7 +83,7 @@ class DatabaseIT {
 		this.database.startPooler();
 		startPods(this.database.poolerUrl());
 
-		this.rounds.repeat(LENGTH.dividedBy(3), new Trouble("all are killed", this::killAll),
+		this.rounds.repeat(new Trouble("all are killed", this::killAll),
 				new Trouble("one is frozen", this.rounds::freeze),
 				new Trouble("PgBouncer restarts", this::restartPooler),
 				new Trouble("the database restarts", this::restartDatabase),

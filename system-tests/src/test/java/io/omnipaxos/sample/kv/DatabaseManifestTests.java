@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * The sample with the variables of the Deployment and of Compose, on a real PostgreSQL.
  */
-@Tag("slow")
+@Tag("long")
 @ResourceLock(ManifestTests.LOGGING)
 class DatabaseManifestTests {
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.omnipaxos.sample.network.NameServer;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,10 +16,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 /**
  * Pods without numbers or volumes find each other by a DNS server, and come and go while
  * clients use them. Needs Linux and root.
- * <p>
- * System property: {@code omnipaxos.faults.deployment.minutes}, how long pods are killed.
  */
-@Tag("faults")
+@Tag("long")
 class DeploymentIT {
 
 	private static final long SEED = 48;
@@ -28,9 +27,6 @@ class DeploymentIT {
 	private static final int SOME_WRITES = 50;
 
 	private static final int MANY = 12;
-
-	private static final Duration LENGTH = Duration
-		.ofMinutes(Integer.getInteger("omnipaxos.faults.deployment.minutes", 1));
 
 	private static final Duration BETWEEN_KILLS = Duration.ofSeconds(30);
 
@@ -56,14 +52,12 @@ class DeploymentIT {
 				during("scale to 1", pods, workload, () -> pods.scale(1));
 				during("scale to 3", pods, workload, () -> pods.scale(3));
 				during("rolling update", pods, workload, pods::update);
-				long end = System.nanoTime() + LENGTH.toNanos();
-				do {
+				for (int kill = 0; kill < Effort.times(2); kill++) {
 					pods.names().set(NameServer.Mood.SILENT);
 					Pause.of(BETWEEN_KILLS);
 					pods.names().set(NameServer.Mood.GOOD);
 					during("kill -9", pods, workload, pods::killAny);
 				}
-				while (System.nanoTime() < end);
 			}
 			pods.chronicle().note("%s", workload.outcomes());
 			LogCheck.check(pods.service().nodes(), workload.history(), 0);

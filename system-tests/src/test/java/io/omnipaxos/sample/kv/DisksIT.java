@@ -25,7 +25,7 @@ import static org.awaitility.Awaitility.await;
  * Pods with disks and without node IDs fail, in {@link Rounds}. Each start has a new
  * address, and no operator helps. Needs Linux and root.
  */
-@Tag("faults")
+@Tag("long")
 class DisksIT {
 
 	private static final int PODS = 3;
@@ -69,8 +69,8 @@ class DisksIT {
 	void nothingIsLost() throws IOException {
 		start(this.disks);
 
-		this.rounds.repeat(Rounds.LENGTH, new Trouble("all are killed", this::killAll),
-				new Trouble("down and up", this::downAndUp), new Trouble("one is frozen", this.rounds::freeze),
+		this.rounds.repeat(new Trouble("all are killed", this::killAll), new Trouble("down and up", this::downAndUp),
+				new Trouble("one is frozen", this.rounds::freeze),
 				new Trouble("a release is rolled out and back", this::rollOutAndBack),
 				new Trouble("a disk is lost, and returns", this::loseDisk));
 

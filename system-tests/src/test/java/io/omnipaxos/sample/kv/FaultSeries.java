@@ -2,11 +2,14 @@ package io.omnipaxos.sample.kv;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+
+import io.omnipaxos.test.internal.Effort;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** Faults one after the other, each at least once, and a report on their effects. */
 final class FaultSeries {
@@ -15,22 +18,17 @@ final class FaultSeries {
 
 	private final List<Fault> faults;
 
-	private final Duration length;
-
 	/**
 	 * Creates a series.
 	 * @param faults the faults, in an order that depends on the seed
-	 * @param length minimum duration
 	 */
-	FaultSeries(List<Fault> faults, Duration length) {
+	FaultSeries(List<Fault> faults) {
 		this.faults = faults;
-		this.length = length;
 	}
 
 	/** Runs the series on a cluster, with a report that has the name of its directory. */
 	void run(SampleCluster cluster, String name) throws IOException {
 		Random random = new Random(SEED);
-		long end = System.nanoTime() + this.length.toNanos();
 		int nodes = cluster.nodes().size();
 		FaultReport report = new FaultReport(Path.of(System.getProperty("sample.reports"), name + "-nodes.md"),
 				"Faults of a cluster of " + nodes);
@@ -38,12 +36,11 @@ final class FaultSeries {
 			FaultRun run = new FaultRun(cluster, SEED, report);
 			run.run(Faults.none());
 			run.noteFootprint();
-			do {
+			for (int pass = 0; pass < Effort.factor(); pass++) {
 				for (Fault fault : shuffled(nodes, random)) {
 					run.run(fault);
 				}
 			}
-			while (System.nanoTime() < end);
 			run.run(Faults.none());
 			run.nothingIsLeftBehind();
 		}
@@ -52,9 +49,15 @@ final class FaultSeries {
 		}
 	}
 
+	/**
+	 * Without more {@link Effort}, five nodes only get the faults that three can't have.
+	 */
 	private List<Fault> shuffled(int nodes, Random random) {
-		List<Fault> some = new ArrayList<>(
-				this.faults.stream().filter((fault) -> fault.leastNodes() <= nodes).toList());
+		boolean all = nodes <= 3 || Effort.factor() > 1;
+		List<Fault> some = new ArrayList<>(this.faults.stream()
+			.filter((fault) -> fault.leastNodes() <= nodes && (all || fault.leastNodes() > 3))
+			.toList());
+		assertThat(some).as("faults for %s nodes", nodes).isNotEmpty();
 		Collections.shuffle(some, random);
 		return some;
 	}

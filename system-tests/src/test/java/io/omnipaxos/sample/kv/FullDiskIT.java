@@ -14,9 +14,9 @@ import static org.awaitility.Awaitility.await;
  * The disk of a node is full: its replica stops with this reason, and the others
  * continue. After space was freed, the node restarts with all its data.
  * <p>
- * Run by {@code .ci/run long processes}.
+ * Run by {@code .ci/run long}.
  */
-@Tag("faults")
+@Tag("long")
 class FullDiskIT {
 
 	private static final long SEED = 45;

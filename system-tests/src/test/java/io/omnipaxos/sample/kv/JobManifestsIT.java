@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Runs the containers of the Job and the CronJob in {@code deploy/kubernetes} as
  * processes, with their arguments and variables, and without a shell.
  */
-@Tag("slow")
+@Tag("long")
 @Timeout(600)
 class JobManifestsIT {
 

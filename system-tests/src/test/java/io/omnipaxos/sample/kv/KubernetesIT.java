@@ -13,7 +13,7 @@ import static org.awaitility.Awaitility.await;
  * The pods of {@code deploy/kubernetes} find each other, and are updated while clients
  * use them. This requires no Kubernetes.
  */
-@Tag("faults")
+@Tag("long")
 class KubernetesIT {
 
 	private static final int SOME = 50;

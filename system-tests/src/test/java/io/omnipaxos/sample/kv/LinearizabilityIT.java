@@ -40,7 +40,7 @@ class LinearizabilityIT {
 
 	/** Also limits the time without writes, so it needs the machine for itself. */
 	@Test
-	@Tag("faults")
+	@Tag("long")
 	void historiesAreLinearizableAndAppendsStandOnce(SampleCluster cluster) throws IOException {
 		check(cluster, (workload) -> {
 			assertThat(restart(workload, cluster.leader())).isLessThan(ANSWER_BOUND);

@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
  * Members change while clients use all nodes, including the removed one: they notice a
  * delay, but no error. The settings of all nodes remain unchanged, also after restarts.
  */
-@Tag("faults")
+@Tag("long")
 class LiveMembersIT {
 
 	private static final Configuration FIRST = new Configuration(1, "1,2,3");

@@ -24,7 +24,7 @@ import static org.awaitility.Awaitility.await;
  * commands are due per second. Whatever happens to that node and to the leader, no count
  * is lost, and each command is applied once and in time.
  */
-@Tag("faults")
+@Tag("long")
 class LocksIT {
 
 	private static final int ALARMS = 150;

@@ -32,7 +32,7 @@ import static org.awaitility.Awaitility.await;
  * The dashboard and the alert rules work with a real cluster and a real Prometheus: every
  * expression has a result, and a killed node is detected.
  */
-@Tag("programs")
+@Tag("long")
 class MonitoringIT {
 
 	private static final Path MONITORING = Path.of("../deploy/monitoring").toAbsolutePath().normalize();

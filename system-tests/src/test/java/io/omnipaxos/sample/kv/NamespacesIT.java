@@ -16,21 +16,14 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Cuts links between nodes in separate network namespaces. This drops packets, so
- * connections time out, can't be opened, and recover like in real networks. Run by
- * {@code .ci/run long packets}, as root.
- * <p>
- * System property: {@code omnipaxos.faults.namespaces.minutes}, minimum duration of all
- * faults; each happens at least once.
+ * connections time out, can't be opened, and recover like in real networks. Needs root.
  */
-@Tag("faults")
+@Tag("long")
 class NamespacesIT {
 
 	private static final long SEED = 47;
 
 	private static final int A_GOOD_DEAL = 50;
-
-	private static final Duration LENGTH = Duration
-		.ofMinutes(Integer.getInteger("omnipaxos.faults.namespaces.minutes", 0));
 
 	@BeforeAll
 	static void isPossible() {
@@ -95,7 +88,7 @@ class NamespacesIT {
 	void nothingIsLostDoubledOrShownWrongly(int nodes) throws IOException {
 		String name = "faults-namespaces-" + nodes;
 		try (SampleCluster cluster = SampleCluster.separate(name, nodes, "--omnipaxos.limits.cache=1MB")) {
-			new FaultSeries(Faults.ofProcessesAndCuts(), LENGTH.dividedBy(2)).run(cluster, name);
+			new FaultSeries(Faults.ofProcessesAndCuts()).run(cluster, name);
 		}
 	}
 

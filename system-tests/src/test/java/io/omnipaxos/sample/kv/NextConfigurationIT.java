@@ -17,7 +17,7 @@ import static org.awaitility.Awaitility.await;
  * A log continues with other nodes, and keeps all decided entries, whatever storages they
  * have or have lost. See docs/log/members.md, "Replacing a node".
  */
-@Tag("faults")
+@Tag("long")
 class NextConfigurationIT {
 
 	private static final Configuration FIRST = new Configuration(1, "1,2,3");

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -16,14 +17,11 @@ import static org.awaitility.Awaitility.await;
  * Ten times as many writes as the cluster can decide, for a minute: the additional ones
  * are refused immediately, the others are decided as before, the leader does not change,
  * and the cluster recovers soon after.
- * <p>
- * Run by {@code .ci/run long processes}. System property:
- * {@code omnipaxos.overload.seconds}, duration.
  */
-@Tag("faults")
+@Tag("long")
 class OverloadIT {
 
-	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("omnipaxos.overload.seconds", 60));
+	private static final Duration LENGTH = Effort.seconds(60);
 
 	private static final Duration MEASURED = Duration.ofSeconds(10);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * are linearizable, and every answered write is in the log once.
  */
 @OnSharedCluster
-@Tag("faults")
+@Tag("long")
 class PartitionIT {
 
 	private static final long SEED = 46;

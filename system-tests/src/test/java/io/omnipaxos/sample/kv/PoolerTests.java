@@ -65,7 +65,7 @@ class PoolerTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Tag("faults")
+	@Tag("long")
 	void aCallInAFullPoolerFailsUnlessTheLogsHaveTheirOwnUrl(boolean ownUrl, @TempDir Path directory) throws Exception {
 		assumeTrue(DatabaseServer.hasPostgreSql() && DatabaseServer.hasPgBouncer(), "PgBouncer is not installed");
 		try (PostgreSql server = new PostgreSql(directory)) {

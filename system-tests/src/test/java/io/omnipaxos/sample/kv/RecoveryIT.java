@@ -33,7 +33,7 @@ class RecoveryIT {
 	 * only distinguishes slow ones from missing ones.
 	 */
 	@Test
-	@Tag("faults")
+	@Tag("long")
 	void theOthersTakeWritesAgainWithinTwoSecondsOfTheLeadersDeath() throws IOException {
 		List<Duration> outages = new ArrayList<>();
 		Map<String, Object> written = new HashMap<>(this.cluster.leader().client().everything());
@@ -80,7 +80,7 @@ class RecoveryIT {
 	}
 
 	@Test
-	@Tag("faults")
+	@Tag("full")
 	void everythingIsThereAfterACleanRestart() throws IOException {
 		Map<String, Object> written = new HashMap<>(this.cluster.node(1).client().everything());
 		this.cluster.node(1).client().put("number", 42).ok();
@@ -98,7 +98,7 @@ class RecoveryIT {
 	}
 
 	@Test
-	@Tag("faults")
+	@Tag("full")
 	void aNodeThatWasAwayTakesTheSnapshotOfTheOthers() throws IOException {
 		Map<String, Object> written = new HashMap<>(this.cluster.leader().client().everything());
 		SampleNode away = this.cluster.others(this.cluster.leader()).get(0);

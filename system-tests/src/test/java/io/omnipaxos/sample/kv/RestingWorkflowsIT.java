@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Processes and their PostgreSQL fail while workflows move between the heap and the
  * table. Orders wait for an answer, and mails wait in a backlog.
  */
-@Tag("faults")
+@Tag("long")
 @EnabledIf("io.omnipaxos.test.internal.DatabaseServer#hasPostgreSql")
 @NeedsPreviousRelease
 class RestingWorkflowsIT {

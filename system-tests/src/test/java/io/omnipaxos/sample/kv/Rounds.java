@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
+import io.omnipaxos.test.internal.Effort;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,12 +18,9 @@ import static org.awaitility.Awaitility.await;
  * workflows, scheduled commands are due, and the holder of a lock counts in a
  * {@link Ledger}.
  * <p>
- * System properties: {@code omnipaxos.faults.minutes}, by default 10;
- * {@code omnipaxos.faults.seed}, seed for the order of the troubles.
+ * The system property {@code omnipaxos.faults.seed} sets the order of the troubles.
  */
 final class Rounds {
-
-	static final Duration LENGTH = Duration.ofMinutes(Integer.getInteger("omnipaxos.faults.minutes", 10));
 
 	static final long SEED = Long.getLong("omnipaxos.faults.seed", 70);
 
@@ -54,16 +53,14 @@ final class Rounds {
 	}
 
 	/** Causes each trouble at least once, in random orders. */
-	void repeat(Duration length, Trouble... troubles) throws IOException {
-		long start = System.nanoTime();
+	void repeat(Trouble... troubles) throws IOException {
 		List<Trouble> order = new ArrayList<>(List.of(troubles));
-		do {
+		for (int pass = 0; pass < Effort.factor(); pass++) {
 			Collections.shuffle(order, this.random);
 			for (Trouble trouble : order) {
 				during(trouble);
 			}
 		}
-		while (System.nanoTime() - start < length.toNanos());
 	}
 
 	/** Checks what clients did during a fault, and that no earlier round is gone. */

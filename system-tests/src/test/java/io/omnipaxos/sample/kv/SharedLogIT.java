@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.test.FreePorts;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,10 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Instances without any setting share a log in their directory. The one that writes it is
  * killed again and again, while clients use all of them.
- * <p>
- * System property: {@code omnipaxos.faults.deployment.minutes}, minimum duration.
  */
-@Tag("faults")
+@Tag("long")
 class SharedLogIT {
 
 	private static final long SEED = 49;
@@ -27,9 +26,6 @@ class SharedLogIT {
 	private static final int CLIENTS = 6;
 
 	private static final int SOME_WRITES = 50;
-
-	private static final Duration LENGTH = Duration
-		.ofMinutes(Integer.getInteger("omnipaxos.faults.deployment.minutes", 1));
 
 	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
 
@@ -49,13 +45,12 @@ class SharedLogIT {
 
 	@Test
 	void nothingIsLostWhenTheWriterIsKilled() throws IOException {
-		long end = System.nanoTime() + LENGTH.toNanos();
 		start();
 		start();
 		start();
 		KvWorkload workload = new KvWorkload(CLIENTS, this.balancer, SEED);
 		try (workload) {
-			do {
+			for (int kill = 0; kill < Effort.times(5); kill++) {
 				workload.awaitWrites(SOME_WRITES);
 				killWriter();
 				workload.awaitWrites(SOME_WRITES);
@@ -64,7 +59,6 @@ class SharedLogIT {
 				assertThat(pause).isLessThan(LONGEST_PAUSE);
 				start();
 			}
-			while (System.nanoTime() < end);
 		}
 		LogCheck.check(this.balancer.nodes(), workload.history(), 0);
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.sample.kv.KvHistory.Call;
+import io.omnipaxos.test.internal.Effort;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,11 +16,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Nodes are stopped gracefully while clients use all of them, and restarted, the leader
  * first: as during the rollout of a new version.
- * <p>
- * System property {@code omnipaxos.shutdown.rounds}: number of times, by default one.
  */
 @OnSharedCluster
-@Tag("slow")
+@Tag("long")
 class ShutdownIT {
 
 	private static final long SEED = 44;
@@ -32,7 +31,7 @@ class ShutdownIT {
 
 	private static final int A_GOOD_DEAL = 100;
 
-	private static final int ROUNDS = Integer.getInteger("omnipaxos.shutdown.rounds", 1);
+	private static final int ROUNDS = Effort.factor();
 
 	@Test
 	void onlyClientsOfTheStoppingNodeSeeErrors(SampleCluster cluster) throws IOException {

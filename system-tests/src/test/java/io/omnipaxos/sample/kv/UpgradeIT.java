@@ -26,12 +26,6 @@ class UpgradeIT {
 
 	@Test
 	@Tag("full")
-	void aClusterIsUpgraded() throws IOException {
-		rollOut("upgrade", List.of(UnpackedSample.program()));
-	}
-
-	@Test
-	@Tag("faults")
 	void aClusterIsUpgradedTakenBackAndUpgradedAgain() throws IOException {
 		rollOut("upgrade-and-back",
 				List.of(UnpackedSample.program(), UnpackedSample.previous(), UnpackedSample.program()));

@@ -30,7 +30,7 @@ import static org.awaitility.Awaitility.await;
  * The example {@code chat} is built with Maven, and two users chat in real browsers while
  * an instance is killed, in each cluster mode.
  */
-@Tag("programs")
+@Tag("long")
 class ChatIT {
 
 	private static final String DISCOVERY = "--omnipaxos.cluster.discovery="

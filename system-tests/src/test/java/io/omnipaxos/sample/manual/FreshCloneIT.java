@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Commands of the manual that are typed in the project itself, in a {@link FreshClone}.
  */
-@Tag("programs")
+@Tag("long")
 class FreshCloneIT {
 
 	static Stream<String> commands() {

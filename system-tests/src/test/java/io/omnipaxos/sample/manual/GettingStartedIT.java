@@ -28,7 +28,7 @@ import static org.awaitility.Awaitility.await;
  * this build. Takes longest, and so runs first.
  */
 @Order(1)
-@Tag("slow")
+@Tag("long")
 class GettingStartedIT {
 
 	/** The cluster is started, written to and read. */

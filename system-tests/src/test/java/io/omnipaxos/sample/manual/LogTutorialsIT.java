@@ -22,7 +22,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Follows the tutorials on the log in an empty directory, with nothing but their pages.
  */
-@Tag("programs")
+@Tag("long")
 class LogTutorialsIT {
 
 	/** The sentence before a block ends with the name of its file. */

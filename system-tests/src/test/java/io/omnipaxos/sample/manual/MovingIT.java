@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * absolute paths of their commands are replaced. The projection has a row in upper case
  * for each order that it got by starting over.
  */
-@Tag("programs")
+@Tag("long")
 class MovingIT {
 
 	private static final String MOVING = "docs/advanced/moving.md";

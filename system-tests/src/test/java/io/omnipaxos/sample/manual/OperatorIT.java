@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The manual's commands for operators, with the sample as their {@code app.jar}. Their
  * hosts, such as {@code kv-1}, are loopback addresses here.
  */
-@Tag("programs")
+@Tag("long")
 class OperatorIT {
 
 	private static final int MOST_NODES = 4;

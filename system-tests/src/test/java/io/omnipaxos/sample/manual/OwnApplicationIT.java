@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Applications outside of this project are built with Maven and with Gradle. Both
  * download dependencies that the project itself does not use.
  */
-@Tag("programs")
+@Tag("long")
 class OwnApplicationIT {
 
 	private static final Path STARTER = Manual.ROOT.resolve("examples/starter");

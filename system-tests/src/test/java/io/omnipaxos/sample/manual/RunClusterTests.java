@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-@Tag("slow")
+@Tag("long")
 class RunClusterTests {
 
 	/** With {@code sh}, which is not bash on every system. */

@@ -23,7 +23,7 @@ import static org.awaitility.Awaitility.await;
  * Processes that know only each other's addresses found a cluster, and replace each
  * other.
  */
-@Tag("slow")
+@Tag("long")
 class NetworkClusterIT {
 
 	private final List<Integer> ports = Stream.generate(FreePorts::take).limit(4).toList();

@@ -25,7 +25,9 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 
 	private static final int SAMPLES = 100;
 
-	/** So many exceed the share of their line, without which none would leave the heap. */
+	/**
+	 * So many exceed the share of their line, without which none would leave the heap.
+	 */
 	private static final int APPROVALS = (int) (Runtime.getRuntime().maxMemory() / 16 / (Shop.VALUE.length() + 1000));
 
 	/** More would wait for a thread in a backlog, which another kind measures. */
@@ -77,8 +79,10 @@ record Probes(DurableWork work, JdbcClient jdbc, Shop shop) {
 	/** Returns -1 if the heap had room for these workflows, so that they have no rows. */
 	@PostMapping("/answer")
 	long answer() {
-		List<@Nullable String> ids = this.jdbc.sql("SELECT id FROM omnipaxos_workflow WHERE method = 'approval' AND state = 'WAITING'")
-			.query(String.class).list();
+		List<@Nullable String> ids = this.jdbc
+			.sql("SELECT id FROM omnipaxos_workflow WHERE method = 'approval' AND state = 'WAITING'")
+			.query(String.class)
+			.list();
 		if (ids.size() < SAMPLES) {
 			return -1;
 		}

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.omnipaxos.benchmarks.capacity.CapacityRun.Result;
-import io.omnipaxos.test.internal.DatabaseServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -26,13 +25,13 @@ class CapacityBenchmarkTests {
 	}
 
 	@Test
-	@Tag("faults")
+	@Tag("long")
 	void soDoNodesWithFiles(@TempDir Path directory) throws Exception {
 		check(CapacityBenchmark.measure(Kind.TOGETHER, SMALL_HEAP, true, directory));
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("long")
 	void moreWorkflowsSleepOnADatabaseThanTheHeapHolds(@TempDir Path directory) throws Exception {
 		TableRun.Result last = CapacityBenchmark.measureTable(Kind.SLEEPING, 30_000, SMALL_HEAP, directory).get(1);
 		assertThat(last.workflows()).isEqualTo(30_000);

@@ -2,9 +2,9 @@ package io.omnipaxos.node.wire;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.message.Envelope;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -14,12 +14,11 @@ import static org.assertj.core.api.Assertions.fail;
 /**
  * Any input of a peer results in a frame or a {@link FrameException}. Changes valid
  * frames at random. A failure message contains the seed, with which
- * {@code -Domnipaxos.fuzz.seed} repeats the run. With {@code -Domnipaxos.fuzz.minutes},
- * the test uses new seeds for that time.
+ * {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
 class FrameFuzzTests {
 
-	private static final int ROUNDS = 8_000;
+	private static final int ROUNDS = Effort.times(8_000);
 
 	private static final List<Envelope> SAMPLES = MessageSamples.all().stream().map(MessageSamples::envelope).toList();
 
@@ -32,16 +31,11 @@ class FrameFuzzTests {
 			isRefused(codec, only);
 			return;
 		}
-		long begun = System.nanoTime();
-		long length = TimeUnit.MINUTES.toNanos(Long.getLong("omnipaxos.fuzz.minutes", 0));
-		long fresh = System.currentTimeMillis();
 		int refused = 0;
-		int rounds = 0;
-		while (rounds < ROUNDS || System.nanoTime() - begun < length) {
-			refused += isRefused(codec, (rounds < ROUNDS) ? rounds : fresh + rounds) ? 1 : 0;
-			rounds++;
+		for (int seed = 0; seed < ROUNDS; seed++) {
+			refused += isRefused(codec, seed) ? 1 : 0;
 		}
-		assertThat(refused).as("mutations that matter").isBetween(rounds / 10, rounds - 1);
+		assertThat(refused).as("mutations that matter").isBetween(ROUNDS / 10, ROUNDS - 1);
 	}
 
 	private static boolean isRefused(FrameCodec codec, long seed) throws FrameException {

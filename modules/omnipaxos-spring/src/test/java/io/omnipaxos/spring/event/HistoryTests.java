@@ -27,6 +27,7 @@ import io.omnipaxos.spring.event.Seats.Booked;
 import io.omnipaxos.spring.event.Seats.Paid;
 import io.omnipaxos.spring.event.Seats.Rush;
 import io.omnipaxos.test.internal.DatabaseServer;
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -44,10 +45,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A projection, an effect and a lock on three nodes, and another application on one of
  * their databases, under random faults from a seed.
  */
-@Tag("faults")
+@Tag("long")
 class HistoryTests {
 
-	private static final int SECONDS = Integer.getInteger("omnipaxos.events.seconds", 60);
+	private static final int SECONDS = Effort.times(60);
 
 	private static final long SEED = Long.getLong("omnipaxos.events.seed", System.nanoTime());
 

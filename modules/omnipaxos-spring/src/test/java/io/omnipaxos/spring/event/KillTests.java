@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -18,10 +19,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Processes that are killed at any moment, also during a transaction. */
-@Tag("faults")
+@Tag("long")
 class KillTests {
 
-	private static final int KILLS = Integer.getInteger("omnipaxos.kills", 10);
+	private static final int KILLS = Effort.times(10);
 
 	@TempDir
 	private Path directory;

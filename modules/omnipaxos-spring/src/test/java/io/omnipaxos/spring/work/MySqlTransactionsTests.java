@@ -21,7 +21,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The same in MySQL, with a database for each test. */
-@Tag("slow")
+@Tag("long")
 class MySqlTransactionsTests extends SpringTransactionsTests {
 
 	private static String url;

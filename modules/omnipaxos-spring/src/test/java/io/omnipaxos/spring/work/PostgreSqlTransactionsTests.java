@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The same in PostgreSQL, with a schema for each test. */
-@Tag("slow")
+@Tag("long")
 class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 
 	private static String url;

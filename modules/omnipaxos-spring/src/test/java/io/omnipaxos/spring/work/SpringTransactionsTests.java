@@ -163,7 +163,7 @@ class SpringTransactionsTests {
 	}
 
 	@Test
-	@Tag("faults")
+	@Tag("long")
 	void aFullHeapRollsATransactionBackButKeepsAStartThatWasAccepted() {
 		// Until the relay has read the table, no start is left to it, even without room.
 		Awaitility.await()

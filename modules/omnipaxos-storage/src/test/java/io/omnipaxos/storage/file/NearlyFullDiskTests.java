@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** The disk has less space than the next segment needs. */
-@Tag("slow")
+@Tag("long")
 class NearlyFullDiskTests {
 
 	private static final int MEGABYTE = 1 << 20;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of storages, with frequent changes of files. */
-@Tag("slow")
+@Tag("long")
 class ShortSegmentsStorageTests extends DurableStorageContractTests {
 
 	@TempDir

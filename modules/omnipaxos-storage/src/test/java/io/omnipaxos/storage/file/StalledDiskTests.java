@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** A pipe without a reader simulates a disk that does not respond. */
-@Tag("slow")
+@Tag("long")
 @Isolated("looks at all threads of the process")
 class StalledDiskTests {
 

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The possible results of a write during a power failure are removed. All others are
  * damage, and must not be mistaken for the end of the log.
  */
-@Tag("slow")
+@Tag("long")
 class TornWriteTests {
 
 	private static final String LOG = "accounts";

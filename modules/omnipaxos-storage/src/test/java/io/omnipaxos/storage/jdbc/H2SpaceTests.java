@@ -13,6 +13,7 @@ import java.util.List;
 
 import io.omnipaxos.storage.jdbc.CrashingLog.Crash;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +25,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The file of H2 stays small, and the space that it reuses costs no confirmed write. */
 @Tag("full")
+@Tag("h2")
 class H2SpaceTests {
 
 	private static final long SEED = Long.getLong("omnipaxos.h2.seed", 1);
 
-	private static final int WRITES = Integer.getInteger("omnipaxos.h2.writes", 60);
+	private static final int WRITES = Effort.times(60);
 
 	@TempDir
 	private Path directory;

@@ -27,7 +27,7 @@ import static org.awaitility.Awaitility.await;
  * Servers end idle sessions, such as that of a log without writes. It has to keep its
  * owner.
  */
-@Tag("slow")
+@Tag("long")
 class IdleOwnerTests {
 
 	/** The session is not checked during this time, because it would not be idle then. */

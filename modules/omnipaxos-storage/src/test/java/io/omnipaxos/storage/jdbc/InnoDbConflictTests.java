@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
  * Writes that MariaDB or MySQL rolls back, or whose session is lost, are executed exactly
  * once.
  */
-@Tag("slow")
+@Tag("long")
 @Isolated("Counts all transactions of the server that wait")
 @ParameterizedClass
 @EnumSource

@@ -22,6 +22,7 @@ import io.omnipaxos.core.storage.StorageOp.StartSession;
 import io.omnipaxos.storage.format.LogHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A copy of the directory between two writes is what a kill would leave. */
+@Tag("h2")
 class JournalTests {
 
 	private static final String JOURNAL = "node.mv.db.journal-1";

@@ -6,7 +6,7 @@ import io.omnipaxos.test.storage.DurableStorageContractTests;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 class MariaDbStorageTests extends DurableStorageContractTests {
 
 	private final JdbcConnectionPool pool = InnoDb.MARIADB.pool(InnoDb.MARIADB.newDatabase());

@@ -6,7 +6,7 @@ import io.omnipaxos.test.storage.DurableStorageContractTests;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("long")
 class MySqlStorageTests extends DurableStorageContractTests {
 
 	private final JdbcConnectionPool pool = InnoDb.MYSQL.pool(InnoDb.MYSQL.newDatabase());

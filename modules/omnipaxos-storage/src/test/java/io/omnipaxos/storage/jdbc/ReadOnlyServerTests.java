@@ -27,7 +27,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * A server that is read-only, like one that is about to be promoted during a fail-over.
  */
-@Tag("slow")
+@Tag("long")
 class ReadOnlyServerTests {
 
 	private final AtomicInteger connections = new AtomicInteger();

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * time in a new database. The test continues until the number of statements is exceeded
  * and none fails.
  */
-@Tag("slow")
+@Tag("long")
 class StatementFailureTests {
 
 	private static final SnapshotId SNAPSHOT = new SnapshotId(0, 12);

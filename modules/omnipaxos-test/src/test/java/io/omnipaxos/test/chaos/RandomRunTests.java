@@ -1,7 +1,5 @@
 package io.omnipaxos.test.chaos;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.test.simulation.Trace;
@@ -50,22 +48,6 @@ class RandomRunTests {
 	@Tag("full")
 	void holdsForFurtherFixedSeeds() {
 		LongStream.range(1000, 1060).forEach((seed) -> new RandomRun(seed, Profile.ALL, 0).runOrExplain());
-	}
-
-	/**
-	 * Only on request, so that the result of a build depends on nothing but its sources.
-	 */
-	@Test
-	@EnabledIfSystemProperty(named = "omnipaxos.fresh.seconds", matches = "\\d+")
-	void holdsForFreshSeeds() {
-		Instant end = Instant.now().plus(Duration.ofSeconds(Long.getLong("omnipaxos.fresh.seconds")));
-		long first = System.currentTimeMillis();
-		long seed = first;
-		while (Instant.now().isBefore(end)) {
-			new RandomRun(seed++, Profile.ALL, 0).runOrExplain();
-		}
-
-		assertThat(seed - first).as("seeds tried").isPositive();
 	}
 
 	@Test

@@ -4,20 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs new seeds for {@code omnipaxos.soak.minutes}, with a default of ten.
+ * Runs new seeds for a minute, multiplied by the {@link Effort}.
  */
-@Tag("soak")
+@Tag("long")
 class SoakTests {
 
 	@Test
 	void everyFreshSeedHolds() {
-		Duration time = Duration.ofMinutes(Long.getLong("omnipaxos.soak.minutes", 10));
+		Duration time = Effort.seconds(60);
 		Instant start = Instant.now();
 		long first = System.currentTimeMillis();
 		long seed = first;

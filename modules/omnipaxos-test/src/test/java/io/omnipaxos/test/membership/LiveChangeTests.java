@@ -11,6 +11,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,14 +21,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A log continues while its members change, with all kinds of faults. The system
- * properties {@code omnipaxos.membership.seed} and {@code omnipaxos.membership.runs}
- * select the histories.
+ * properties {@code omnipaxos.membership.seed} and {@code effort} select the histories.
  */
 class LiveChangeTests {
 
 	private static final long SEED = Long.getLong("omnipaxos.membership.seed", 1);
 
-	private static final long RUNS = Long.getLong("omnipaxos.membership.runs", 50);
+	private static final long RUNS = Effort.times(50);
 
 	@Test
 	void aLogGoesOnWhileItsMembersChange() {
@@ -38,9 +38,9 @@ class LiveChangeTests {
 
 	/** Some defects only appear in rare histories. */
 	@Test
-	@Tag("soak")
+	@Tag("long")
 	void manyHistoriesHold() {
-		long changes = LongStream.range(SEED, SEED + Math.max(RUNS, 3000)).map(LiveChangeTests::changesOf).sum();
+		long changes = LongStream.range(SEED, SEED + Effort.times(3000)).map(LiveChangeTests::changesOf).sum();
 
 		assertThat(changes).as("changes of members").isGreaterThan(RUNS);
 	}

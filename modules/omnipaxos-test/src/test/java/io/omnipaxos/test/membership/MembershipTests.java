@@ -2,6 +2,7 @@ package io.omnipaxos.test.membership;
 
 import java.util.stream.LongStream;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -9,15 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * After all changes of its members, a log remains consistent, and continues. The system
- * properties {@code omnipaxos.membership.seed} and {@code omnipaxos.membership.runs}
- * select the histories.
+ * properties {@code omnipaxos.membership.seed} and {@code effort} select the histories.
  */
 class MembershipTests {
 
 	/** If a rule is taken out, one of the usual histories from here on fails. */
 	private static final long SEED = Long.getLong("omnipaxos.membership.seed", 50);
 
-	private static final long RUNS = Long.getLong("omnipaxos.membership.runs", 300);
+	private static final long RUNS = Effort.times(300);
 
 	@Test
 	@Tag("full")

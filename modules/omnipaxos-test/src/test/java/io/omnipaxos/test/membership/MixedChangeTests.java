@@ -12,6 +12,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ class MixedChangeTests {
 
 	private static final long SEED = Long.getLong("omnipaxos.membership.seed", 1);
 
-	private static final long RUNS = Long.getLong("omnipaxos.membership.runs", 50);
+	private static final long RUNS = Effort.times(50);
 
 	@Test
 	void aLogGoesOnWhicheverWayItsMembersChange() {
@@ -35,9 +36,9 @@ class MixedChangeTests {
 	}
 
 	@Test
-	@Tag("soak")
+	@Tag("long")
 	void manyHistoriesHold() {
-		assertThat(changesIn(Math.max(RUNS, 3000))).as("changes of members").isGreaterThan(RUNS);
+		assertThat(changesIn(Effort.times(3000))).as("changes of members").isGreaterThan(RUNS);
 	}
 
 	private static long changesIn(long runs) {

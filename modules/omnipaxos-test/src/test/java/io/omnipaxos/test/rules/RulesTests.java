@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,14 +17,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Each rule is necessary: without it, a test of the core fails, and the simulator finds a
- * failure. This takes long, and is only run by {@code .ci/run long rules}. A normal build
+ * failure. This takes long, and is only run by {@code .ci/run protocol}. A normal build
  * only checks that the changes still match the sources. The system property
  * {@code omnipaxos.rules.only} selects rules by number, such as {@code 26,27}.
  */
 class RulesTests {
 
 	/** Seconds of processor time. The rarest failure takes about 120. */
-	private static final long PATIENCE = Long.getLong("omnipaxos.rules.seconds", 600);
+	private static final long PATIENCE = Effort.times(600);
 
 	private static final List<String> ONLY = List.of(System.getProperty("omnipaxos.rules.only", "").split(","));
 
@@ -46,14 +47,14 @@ class RulesTests {
 
 	@ParameterizedTest
 	@MethodSource("rules")
-	@Tag("rules")
+	@Tag("protocol")
 	void withoutTheRuleItsTestFails(RuleRemoval removal, @TempDir Path directory) throws Exception {
 		failsWithoutTheRule(removal, removal.test(), directory);
 	}
 
 	@ParameterizedTest
 	@MethodSource("rules")
-	@Tag("rules")
+	@Tag("protocol")
 	void withoutTheRuleTheSimulatorFindsAFailure(RuleRemoval removal, @TempDir Path directory) throws Exception {
 		if (removal.scenario().isEmpty()) {
 			searchFailure(removal, directory);

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.omnipaxos.test.internal.Effort;
+
 /**
  * A run of TLC in a separate process, because TLC keeps its state in static fields.
  *
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record ModelCheck(int status, String output) {
 
-	private static final long PATIENCE_SECONDS = Long.getLong("omnipaxos.specification.seconds", 600);
+	private static final long PATIENCE_SECONDS = Effort.times(600);
 
 	private static final int TOOK_TOO_LONG = -1;
 

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * models by the start of their names, and {@code omnipaxos.specification.constants} sets
  * other constants for the models with all rules, such as {@code Appends=3;LostDisks=1}.
  */
-@Tag("specification")
+@Tag("protocol")
 class SpecificationTests {
 
 	private static final String ONLY = System.getProperty("omnipaxos.specification.only", "");

@@ -3,7 +3,6 @@ package io.omnipaxos.core.internal.dispatch;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.AppendRefusedException;
 import io.omnipaxos.core.CompactionException;
@@ -36,13 +35,12 @@ import static org.assertj.core.api.Assertions.fail;
  * Invalid messages of a peer may be ignored or believed, or cause elections, but they
  * must neither stop a replica nor make it grow. They are sent in every role, between
  * ticks and requests of the replica's own users. A failure message contains the seed,
- * with which {@code -Domnipaxos.fuzz.seed} repeats the run. With
- * {@code -Domnipaxos.fuzz.minutes}, the test uses new seeds for that time.
+ * with which {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
 @Tag("full")
 class MessageFuzzTests {
 
-	private static final int ROUNDS = 500;
+	private static final int ROUNDS = 500 * Integer.getInteger("effort", 1);
 
 	private static final int STEPS = 60;
 
@@ -70,11 +68,8 @@ class MessageFuzzTests {
 			run(only);
 			return;
 		}
-		long begun = System.nanoTime();
-		long length = TimeUnit.MINUTES.toNanos(Long.getLong("omnipaxos.fuzz.minutes", 0));
-		long fresh = System.currentTimeMillis();
-		for (int round = 0; round < ROUNDS || System.nanoTime() - begun < length; round++) {
-			run((round < ROUNDS) ? round : fresh + round);
+		for (int round = 0; round < ROUNDS; round++) {
+			run(round);
 		}
 
 		assertThat(this.reached).as("roles in which it came").containsOnlyKeys(Role.values());

@@ -10,10 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
-
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -27,6 +23,10 @@ import io.omnipaxos.simulation.internal.jvm.Installation;
 import io.omnipaxos.simulation.internal.jvm.Processor;
 import io.omnipaxos.simulation.internal.jvm.SimulatedProcess;
 import io.omnipaxos.support.internal.shared.SharedStorage;
+import io.omnipaxos.test.internal.Effort;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +39,7 @@ class SharedLogLivesTests {
 		long first = Long.getLong("omnipaxos.lives.seed", 1);
 		int stopped = 0;
 		int continued = 0;
-		for (long seed = first; seed < first + Long.getLong("omnipaxos.lives.count", 20); seed++) {
+		for (long seed = first; seed < first + Effort.times(20); seed++) {
 			Cluster cluster = new Cluster(seed);
 			cluster.run(cluster::failOver);
 			stopped += cluster.stopped;

@@ -56,12 +56,12 @@ public final class RandomFaults {
 	}
 
 	/**
-	 * Runs for {@code omnipaxos.faults.seconds}, and leaves all nodes running.
+	 * Runs for 30 seconds times {@code -Deffort}, and leaves all nodes running.
 	 * @param client makes one call on a node. An exception counts as a call without an
 	 * answer, and an {@link AssertionError} as a broken promise
 	 */
 	public static void run(TestCluster cluster, BiConsumer<ApplicationContext, Random> client) {
-		new RandomFaults(cluster).run(client, Duration.ofSeconds(Long.getLong("omnipaxos.faults.seconds", 30)));
+		new RandomFaults(cluster).run(client, Duration.ofSeconds(30 * Long.getLong("effort", 1)));
 	}
 
 	private void run(BiConsumer<ApplicationContext, Random> client, Duration length) {

@@ -2,6 +2,7 @@ package io.omnipaxos.work.internal.state;
 
 import java.util.stream.LongStream;
 
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.work.internal.state.Moves.Rule;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Seeded histories of {@link Moves}. */
 class MovesTests {
 
-	private static final int SEEDS = Integer.getInteger("omnipaxos.moves", 12);
+	private static final int SEEDS = Effort.times(12);
 
 	@Test
 	void nothingIsLostOvertakenOrStartedTwice() {

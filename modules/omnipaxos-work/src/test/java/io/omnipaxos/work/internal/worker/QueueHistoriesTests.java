@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
+import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.state.Gate;
 import io.omnipaxos.work.internal.state.MethodQueue;
@@ -41,7 +42,7 @@ class QueueHistoriesTests {
 	private final Map<String, Long> places = new HashMap<>();
 
 	static LongStream seeds() {
-		return LongStream.range(0, Integer.getInteger("omnipaxos.families", 10));
+		return LongStream.range(0, Effort.times(10));
 	}
 
 	@ParameterizedTest
