@@ -44,6 +44,9 @@ record SegmentFile(Path path, long number, long salt, long size) {
 	 */
 	private static final int FILL_BYTES = 512 * 1024;
 
+	/** Linux may cache a write as one large page, which each later sync goes through. */
+	private static final int PIECE_BYTES = 16 * 1024;
+
 	private static final SecureRandom random = new SecureRandom();
 
 	/**
@@ -76,10 +79,12 @@ record SegmentFile(Path path, long number, long salt, long size) {
 	}
 
 	private static void fill(FileChannel channel, long size, BooleanSupplier wanted) throws IOException {
-		ByteBuffer zeros = ByteBuffer.allocateDirect(FILL_BYTES);
+		ByteBuffer zeros = ByteBuffer.allocateDirect(PIECE_BYTES);
 		for (long at = HEADER_BYTES; at < size && wanted.getAsBoolean(); at += zeros.capacity()) {
 			Disk.writeFully(channel, zeros.clear().limit((int) Math.min(zeros.capacity(), size - at)), at);
-			channel.force(false);
+			if (at % FILL_BYTES < PIECE_BYTES) {
+				channel.force(false);
+			}
 		}
 	}
 
