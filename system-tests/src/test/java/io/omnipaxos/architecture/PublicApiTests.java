@@ -47,7 +47,7 @@ class PublicApiTests {
 	@MethodSource("published")
 	void whatIsReleasedStays(String module) throws IOException {
 		Path file = Project.module(module).resolve("api.txt");
-		PublicApi released = PublicApi.parse(Files.exists(file) ? Files.readString(file) : "");
+		PublicApi released = PublicApi.parse(Files.readString(file));
 		if (Boolean.getBoolean("api.rewrite")) {
 			Files.writeString(file, released.and(today(module)).toString());
 			return;

@@ -116,8 +116,8 @@ class NginxTests {
 		appendEverywhere("a");
 		appendEverywhere("b".repeat(900_000));
 
-		patiently()
-			.untilAsserted(() -> assertThat(details()).allMatch((detail) -> detail.startsWith("short requests")));
+		patiently().untilAsserted(
+				() -> assertThat(details()).isNotEmpty().allMatch((detail) -> detail.startsWith("short requests")));
 	}
 
 	@Test
@@ -128,20 +128,21 @@ class NginxTests {
 		for (int i = 0; i < 5; i++) {
 			appendEverywhere("b".repeat(900_000));
 		}
-		assertThat(details()).allMatch((detail) -> detail.startsWith("stream to"));
+		assertThat(details()).isNotEmpty().allMatch((detail) -> detail.startsWith("stream to"));
 	}
 
 	@Test
 	void streamsTakeOverWhenTheSettingsLetThem() throws Exception {
 		startNginx(DEFAULTS);
 		startNodes();
-		patiently()
-			.untilAsserted(() -> assertThat(details()).allMatch((detail) -> detail.startsWith("short requests")));
+		patiently().untilAsserted(
+				() -> assertThat(details()).isNotEmpty().allMatch((detail) -> detail.startsWith("short requests")));
 
 		configure(documented());
 		new ProcessBuilder("kill", "-HUP", Long.toString(this.nginx.pid())).start().waitFor();
 
-		patiently().untilAsserted(() -> assertThat(details()).allMatch((detail) -> detail.startsWith("stream to")));
+		patiently().untilAsserted(
+				() -> assertThat(details()).isNotEmpty().allMatch((detail) -> detail.startsWith("stream to")));
 		appendEverywhere("c");
 	}
 

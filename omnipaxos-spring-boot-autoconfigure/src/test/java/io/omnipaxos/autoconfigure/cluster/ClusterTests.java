@@ -33,7 +33,7 @@ class ClusterTests {
 
 	@BeforeAll
 	static void createCluster(@TempDir Path directory) {
-		cluster = new TestCluster(directory);
+		cluster = new TestCluster(directory, "--logging.level.org.springframework.context.support=info");
 	}
 
 	@AfterAll

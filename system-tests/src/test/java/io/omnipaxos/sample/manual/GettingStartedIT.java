@@ -91,7 +91,10 @@ class GettingStartedIT {
 
 	private static void type(Terminal terminal, List<Command> commands) {
 		for (Command command : commands) {
-			assertThat(terminal.type(command.text())).as(command.text()).contains(command.output());
+			// If the page shows no answer, only the status can reveal a refusal.
+			String text = command.output().isEmpty() ? command.text().replaceFirst("^curl ", "curl -f ")
+					: command.text();
+			assertThat(terminal.type(text)).as(command.text()).contains(command.output());
 			// A signal only begins the end of a node, and a reader types more slowly.
 			Matcher killed = KILLS.matcher(command.text());
 			if (killed.find()) {

@@ -76,7 +76,7 @@ class LogTutorialsIT {
 			compact(terminal, directory);
 			assertThat(follow(terminal, "docs/log/lost-disk.md")).contains("\"code\":\"vote-lost\"");
 			terminal.type("pid=$(cat node-1.pid); kill $pid; while kill -0 $pid; do sleep 0.1; done");
-			follow(terminal, "docs/log/members.md");
+			assertThat(follow(terminal, "docs/log/members.md")).contains("\"nodes\":[1,2,4]");
 		}
 		assertThat(directory).isDirectoryRecursivelyContaining("glob:**/TEST-*StoreTests.xml");
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
@@ -127,9 +127,8 @@ class LogTutorialsIT {
 			commands.forEach((command) -> type(terminal, command));
 			awaitInOutputs(directory, "Decided[index=0, value=KeyValue[key=answer, value=42]]", 1);
 			awaitInOutputs(directory, "Decided[index=2,", 3);
-			PROCESS.matcher(String.join("\n", outputs(directory)))
-				.results()
-				.forEach((process) -> terminal.type("kill -9 " + process.group(1)));
+			assertThat(PROCESS.matcher(String.join("\n", outputs(directory))).results()).isNotEmpty()
+				.allSatisfy((process) -> terminal.type("kill -9 " + process.group(1)));
 			terminal.stopAll();
 			commands.stream().map(Command::text).filter((text) -> text.contains(" OneNode ")).forEach(terminal::type);
 			awaitInOutputs(directory, "Decided[index=5,", 3);

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * The manual's commands for operators, with the sample as their {@code app.jar}. Their
@@ -44,28 +45,28 @@ class OperatorIT {
 	@Test
 	void membersChangeAsThePageSays() throws IOException {
 		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/log/members.md");
+		assertThat(commands).hasSize(4);
 		String start = commands.get(0).text();
 		for (int pid = 1; pid <= MOST_NODES; pid++) {
 			host(pid).type(start.replace("server.pid=4", "server.pid=" + pid));
 		}
 		Terminal operator = host(0);
 		for (Command command : commands.subList(1, commands.size())) {
-			assertThat(operator.type(command.text())).as(command.text()).containsPattern("1, ?2, ?4[}\\]]");
+			String expected = command.text().contains("DELETE") ? "nothing to cancel" : "\"nodes\":[1,2,4]";
+			await(command.text()).untilAsserted(() -> assertThat(operator.type(command.text())).contains(expected));
 		}
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/operate/actuator.md")) {
-			if (command.text().startsWith("curl ")) {
-				assertThat(operator.type(command.text())).as(command.text()).contains("{");
-			}
-		}
+		assertThat(operator.type(Manual.find(Reader.OPERATOR, "docs/operate/actuator.md", "curl ")))
+			.contains("Node 2 leads no log");
 	}
 
 	@Test
-	void nodesStartFasterAsThePageSays() throws IOException {
+	void aNodeStartsWithAnArchiveOfClassesAsThePageSays() throws IOException {
 		for (Command command : Manual.typed(Reader.OPERATOR, "docs/reference/performance.md")) {
 			try (Terminal terminal = host(1)) {
 				terminal.type(command.text());
 			}
 		}
+		assertThat(this.directory.resolve("app.jsa")).isNotEmptyFile();
 	}
 
 	@Test

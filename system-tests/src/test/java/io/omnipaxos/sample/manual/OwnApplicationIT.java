@@ -70,6 +70,7 @@ class OwnApplicationIT {
 					assertThat(terminal.type(command.text())).contains(command.output());
 				}
 			}
+			assertThat(terminal.type("curl http://127.0.0.1:8080/votes")).contains("{\"tea\":1}");
 		}
 	}
 

@@ -67,7 +67,7 @@ class ReadPagesTests {
 			append(storage, 1_000, SHORT_ROW);
 
 			assertThat(storage.entries(0, 1_000, MEBIBYTE)).isEqualTo(this.written);
-			assertThat(pages.taken()).hasSizeLessThan(7);
+			assertThat(pages.taken()).hasSizeBetween(1, 6);
 		}
 	}
 
