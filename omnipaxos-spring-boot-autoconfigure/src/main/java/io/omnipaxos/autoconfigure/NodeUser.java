@@ -12,8 +12,6 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.OnLeader;
-import io.omnipaxos.work.Durable;
-import io.omnipaxos.work.DurableWork;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -38,8 +36,11 @@ record NodeUser(@Nullable String bean) {
 
 	private static final String NAME = NodeUser.class.getName();
 
-	private static final Set<Class<?>> PROVIDED = Set.of(ReplicatedLog.class, Replicated.class, ClusterLocks.class,
-			DurableWork.class);
+	/** These are names, because an application may exclude {@code omnipaxos-work}. */
+	private static final Set<String> PROVIDED = Set.of(ReplicatedLog.class.getName(), Replicated.class.getName(),
+			ClusterLocks.class.getName(), "io.omnipaxos.work.DurableWork");
+
+	private static final String DURABLE = "io.omnipaxos.work.Durable";
 
 	private static final String[] INJECTED = { "jakarta.inject.Inject", "jakarta.annotation.Resource" };
 
@@ -88,7 +89,7 @@ record NodeUser(@Nullable String bean) {
 				(field) -> found[0] |= isInjected(field) && isMissing(new DependencyDescriptor(field, true), beans));
 		ReflectionUtils.doWithMethods(type,
 				(method) -> found[0] |= MergedAnnotations.from(method).isPresent(OnLeader.class)
-						|| MergedAnnotations.from(method).isPresent(Durable.class)
+						|| MergedAnnotations.from(method).isPresent(DURABLE)
 						|| (isInjected(method) && needsNode(method, beans)));
 		return found[0];
 	}
@@ -113,7 +114,7 @@ record NodeUser(@Nullable String bean) {
 	}
 
 	private static boolean isMissing(DependencyDescriptor dependency, ConfigurableListableBeanFactory beans) {
-		return PROVIDED.contains(dependency.getDependencyType()) && dependency.isRequired()
+		return PROVIDED.contains(dependency.getDependencyType().getName()) && dependency.isRequired()
 				&& beans.getBeanNamesForType(dependency.getResolvableType(), true, false).length == 0;
 	}
 

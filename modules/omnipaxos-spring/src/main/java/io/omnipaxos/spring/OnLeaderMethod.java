@@ -1,6 +1,5 @@
 package io.omnipaxos.spring;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
@@ -14,11 +13,13 @@ import io.omnipaxos.spring.event.OnEvents;
 import io.omnipaxos.spring.event.StartOver;
 import io.omnipaxos.spring.internal.BeanClasses;
 import io.omnipaxos.spring.internal.MethodAnnotations;
-import io.omnipaxos.work.Durable;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
 
 /**
  * The settings of an {@link OnLeader @OnLeader} method.
@@ -30,9 +31,12 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 record OnLeaderMethod(String role, boolean interrupt, int lockArgument, @Nullable Object notRun) {
 
-	/** What calls them takes a method that has returned for done. */
-	private static final List<Class<? extends Annotation>> COUNTED = List.of(Effect.class, OnEvents.class,
-			StartOver.class, Durable.class);
+	/**
+	 * What calls them takes a method that has returned for done. These are names, because
+	 * an application may exclude {@code omnipaxos-work}.
+	 */
+	private static final List<String> COUNTED = List.of(Effect.class.getName(), OnEvents.class.getName(),
+			StartOver.class.getName(), "io.omnipaxos.work.Durable");
 
 	/** Limited by the length of a lock's name. */
 	private static final int MAX_ROLE = 190;
@@ -77,11 +81,13 @@ record OnLeaderMethod(String role, boolean interrupt, int lockArgument, @Nullabl
 					+ " nothing, or an Optional")
 				.formatted(method.getReturnType().getSimpleName()));
 		}
-		COUNTED.stream().filter((other) -> AnnotatedElementUtils.hasAnnotation(method, other)).forEach((other) -> {
-			throw refusal(method,
-					"has @%s as well, so it would count as done on nodes where it does not run: remove @OnLeader"
-						.formatted(other.getSimpleName()));
-		});
+		COUNTED.stream()
+			.filter(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent)
+			.forEach((other) -> {
+				throw refusal(method,
+						"has @%s as well, so it would count as done on nodes where it does not run: remove @OnLeader"
+							.formatted(ClassUtils.getShortName(other)));
+			});
 		if (annotation.value().length() > MAX_ROLE) {
 			throw refusal(method, "has a role of %s characters, and the limit is %s"
 				.formatted(annotation.value().length(), MAX_ROLE));

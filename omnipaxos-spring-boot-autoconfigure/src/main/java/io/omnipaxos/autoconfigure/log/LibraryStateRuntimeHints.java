@@ -16,24 +16,29 @@ import org.springframework.util.ClassUtils;
 class LibraryStateRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<String> STATES = List.of("io.omnipaxos.node.lock.LockTable",
-			"io.omnipaxos.spring.integration.MetadataTable", "io.omnipaxos.work.internal.state.WorkTable");
+			"io.omnipaxos.spring.integration.MetadataTable");
+
+	/** It is missing if the application excludes {@code omnipaxos-work}. */
+	private static final String WORK_STATE = "io.omnipaxos.work.internal.state.WorkTable";
 
 	/** Commands and events that are not nested in their state. */
-	private static final List<String> PARTS = List.of("io.omnipaxos.work.internal.state.WorkCommand",
+	private static final List<String> WORK_PARTS = List.of("io.omnipaxos.work.internal.state.WorkCommand",
 			"io.omnipaxos.work.internal.data.WorkEvent");
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		StateHints states = new StateHints(hints.reflection());
-		for (String name : STATES) {
-			Class<?> state = ClassUtils.resolveClassName(name, classLoader);
-			states.registerState(ResolvableType.forClass(state));
-			for (Class<?> command : state.getDeclaredClasses()) {
-				states.registerCommand(command);
-			}
+		STATES.forEach((name) -> registerState(ClassUtils.resolveClassName(name, classLoader), states));
+		if (ClassUtils.isPresent(WORK_STATE, classLoader)) {
+			registerState(ClassUtils.resolveClassName(WORK_STATE, classLoader), states);
+			WORK_PARTS.forEach((name) -> registerAll(ClassUtils.resolveClassName(name, classLoader), states));
 		}
-		for (String name : PARTS) {
-			registerAll(ClassUtils.resolveClassName(name, classLoader), states);
+	}
+
+	private static void registerState(Class<?> state, StateHints states) {
+		states.registerState(ResolvableType.forClass(state));
+		for (Class<?> command : state.getDeclaredClasses()) {
+			states.registerCommand(command);
 		}
 	}
 

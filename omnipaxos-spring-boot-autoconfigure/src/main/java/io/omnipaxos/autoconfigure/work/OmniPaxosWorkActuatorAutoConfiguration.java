@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.work;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
 import io.omnipaxos.spring.work.DurableMethods;
+import io.omnipaxos.work.WorkRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -26,6 +27,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAd
  */
 @AutoConfiguration(after = OmniPaxosWorkAutoConfiguration.class,
 		afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
+@ConditionalOnClass(WorkRunner.class)
 @ConditionalOnBean(DurableMethods.class)
 public final class OmniPaxosWorkActuatorAutoConfiguration {
 

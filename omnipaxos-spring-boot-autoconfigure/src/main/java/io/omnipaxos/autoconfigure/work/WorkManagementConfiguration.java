@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.work;
 
 import io.omnipaxos.autoconfigure.internal.EndpointPath;
 import io.omnipaxos.autoconfigure.internal.ReadOnlyFilter;
+import io.omnipaxos.work.WorkRunner;
 import jakarta.servlet.Filter;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,7 +24,7 @@ import org.springframework.context.annotation.Bean;
 /** Explains why a read-only {@link DurableWorkEndpoint} refuses an operation. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-@ConditionalOnClass(DispatcherServletPath.class)
+@ConditionalOnClass({ WorkRunner.class, DispatcherServletPath.class })
 @ConditionalOnAvailableEndpoint(endpoint = DurableWorkEndpoint.class, exposure = EndpointExposure.WEB)
 @ConditionalOnBean({ DurableWorkEndpoint.class, DispatcherServletPath.class })
 class WorkManagementConfiguration {
