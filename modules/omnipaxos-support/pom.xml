@@ -56,4 +56,28 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<!-- This list replaces that of the parent, so it repeats its two entries. -->
+		<resources>
+			<resource>
+				<directory>src/main/resources</directory>
+			</resource>
+			<resource>
+				<directory>${maven.multiModuleProjectDirectory}</directory>
+				<targetPath>META-INF</targetPath>
+				<includes>
+					<include>LICENSE</include>
+				</includes>
+			</resource>
+			<!-- Users know these scripts in the jar of the storages, which projections and workflows don't need. -->
+			<resource>
+				<directory>../omnipaxos-storage/src/main/resources/io/omnipaxos/storage/jdbc</directory>
+				<targetPath>io/omnipaxos/support/internal/shared</targetPath>
+				<includes>
+					<include>schema-shared-*.sql</include>
+				</includes>
+			</resource>
+		</resources>
+	</build>
 </project>

@@ -6,11 +6,10 @@ import java.util.Objects;
 import java.util.UUID;
 
 import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
-import io.omnipaxos.spring.internal.jdbc.Server;
-import io.omnipaxos.spring.internal.jdbc.Table;
 import io.omnipaxos.spring.internal.jdbc.Tables;
 import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,13 +24,9 @@ import org.springframework.util.DigestUtils;
  */
 final class PositionTable {
 
-	private static final Table POSITIONS = new Table("omnipaxos_projection", """
-			name VARCHAR(100) NOT NULL PRIMARY KEY, next_index BIGINT NOT NULL, history VARCHAR(500),
-			written_by VARCHAR(500)""");
+	private static final String POSITIONS = "omnipaxos_projection";
 
-	private static final Table SKIPPED = new Table("omnipaxos_skipped_event", """
-			name VARCHAR(100) NOT NULL, event VARCHAR(50) NOT NULL, content VARCHAR(4000) NOT NULL,
-			reason VARCHAR(4000) NOT NULL, skipped_at TIMESTAMP NOT NULL, PRIMARY KEY (name, event)""");
+	private static final String SKIPPED = "omnipaxos_skipped_event";
 
 	private static final int MAX_PLACE = 500;
 
@@ -159,12 +154,12 @@ final class PositionTable {
 	 * belongs to it. So each commit is written at once, and {@link EmbeddedH2} keeps
 	 * concurrent commits from doing the same.
 	 */
-	private Server keepTransactionsWhole() {
+	private DatabaseKind keepTransactionsWhole() {
 		ConnectionCallback<Boolean> commits = (connection) -> connection.getMetaData()
 			.dataDefinitionCausesTransactionCommit();
 		this.committing = Boolean.TRUE.equals(this.jdbc.execute(commits));
-		Server server = this.transactions.server();
-		if (server == Server.H2) {
+		DatabaseKind server = this.transactions.server();
+		if (server == DatabaseKind.H2) {
 			try {
 				this.jdbc.execute("SET WRITE_DELAY 0");
 				this.jdbc.execute((ConnectionCallback<Boolean>) EmbeddedH2::protect);

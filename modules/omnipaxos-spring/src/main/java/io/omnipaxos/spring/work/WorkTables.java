@@ -24,10 +24,9 @@ import javax.sql.DataSource;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.LocalCluster;
 import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
-import io.omnipaxos.spring.internal.jdbc.Server;
-import io.omnipaxos.spring.internal.jdbc.Table;
 import io.omnipaxos.spring.internal.jdbc.Tables;
 import io.omnipaxos.spring.internal.jdbc.UnusableTablesException;
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,12 +53,7 @@ final class WorkTables {
 
 	private static final Logger logger = LoggerFactory.getLogger(WorkTables.class);
 
-	private static final List<Table> TABLES = List.of(new Table("omnipaxos_work_start", """
-			start_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
-			process_key CHAR(36) NOT NULL, created_at BIGINT NOT NULL, content CLOB NOT NULL"""),
-			new Table("omnipaxos_work_step", """
-					step_key CHAR(36) NOT NULL PRIMARY KEY, cluster_name VARCHAR(1000) NOT NULL,
-					work_id VARCHAR(1800) NOT NULL, created_at BIGINT NOT NULL, content CLOB"""));
+	private static final List<String> TABLES = List.of("omnipaxos_work_start", "omnipaxos_work_step");
 
 	/** The search for old steps reads all rows of a week. */
 	private static final Duration SCAN_LIMIT = Duration.ofMinutes(10);
@@ -208,7 +202,7 @@ final class WorkTables {
 				+ " VALUES ";
 		String row = "(?, ?, ?, ?, ?)";
 		return switch (this.transactions.server()) {
-			case POSTGRESQL, MYSQL ->
+			case POSTGRESQL, MYSQL, MARIADB ->
 				this.jdbc.update(insert + listOf(row, rows.size()), rows.stream().flatMap(Arrays::stream).toArray());
 			default -> this.jdbc.batchUpdate(insert + row, rows).length;
 		};
@@ -339,7 +333,7 @@ final class WorkTables {
 
 	/** Tables that have MySQL's default collation would ignore the case of a name. */
 	private String ofCluster() {
-		return (this.transactions.server() == Server.MYSQL) ? "cluster_name = CAST(? AS BINARY)" : "cluster_name = ?";
+		return this.transactions.server().isMySqlOrMariaDb() ? "cluster_name = CAST(? AS BINARY)" : "cluster_name = ?";
 	}
 
 	void removeStarts(List<String> keys) {
@@ -458,7 +452,7 @@ final class WorkTables {
 	 */
 	Map<String, String> steps(long before, String after, int most) {
 		// The driver of PostgreSQL does not tell the planner how many rows it will read.
-		String limit = (this.transactions.server() == Server.POSTGRESQL) ? " LIMIT " + most : "";
+		String limit = (this.transactions.server() == DatabaseKind.POSTGRESQL) ? " LIMIT " + most : "";
 		JdbcTemplate scan = this.transactions.jdbc(SCAN_LIMIT);
 		scan.setMaxRows(most);
 		Map<String, String> steps = new LinkedHashMap<>();

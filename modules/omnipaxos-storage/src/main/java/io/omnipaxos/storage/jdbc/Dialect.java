@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,14 +105,12 @@ interface Dialect {
 
 	/** Returns the dialect for the database of a connection. */
 	static Dialect of(Connection connection) throws SQLException {
-		String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
-		return switch (product) {
-			case "h2" -> H2Dialect.of(connection);
-			// MySQL's driver takes MariaDB for MySQL, whose collations it lacks.
-			case "mariadb", "mysql" -> InnoDbDialect.of(connection,
-					connection.getMetaData().getDatabaseProductVersion().contains("MariaDB") ? "mariadb" : "mysql");
-			case "postgresql" -> PostgreSqlDialect.of(connection);
-			default -> new UnknownDialect(product);
+		return switch (DatabaseKind.of(connection)) {
+			case H2 -> H2Dialect.of(connection);
+			case MARIADB -> InnoDbDialect.of(connection, "mariadb");
+			case MYSQL -> InnoDbDialect.of(connection, "mysql");
+			case POSTGRESQL -> PostgreSqlDialect.of(connection);
+			default -> new UnknownDialect(connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT));
 		};
 	}
 

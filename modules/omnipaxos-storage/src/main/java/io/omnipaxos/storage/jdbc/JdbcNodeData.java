@@ -19,6 +19,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
+import io.omnipaxos.support.internal.shared.Schema;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,7 +92,7 @@ public final class JdbcNodeData implements NodeData {
 	private static Optional<NodeIdentity> ask(DataSource dataSource) {
 		try (LentConnection lent = new LentConnection(dataSource.getConnection())) {
 			lent.setAutoCommit(true);
-			NodeIdentity owner = Sql.hasTable(lent.connection(), "omnipaxos_identity")
+			NodeIdentity owner = Schema.of(lent.connection()).has("omnipaxos_identity")
 					? IdentityTable.read(lent.connection()) : null;
 			return (owner == null || LogRow.used(lent.connection()).isEmpty()) ? Optional.empty() : Optional.of(owner);
 		}

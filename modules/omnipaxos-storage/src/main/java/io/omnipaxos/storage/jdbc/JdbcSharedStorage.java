@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 
 import javax.sql.DataSource;
 
-import org.jspecify.annotations.Nullable;
-
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.StorageException;
@@ -26,11 +24,13 @@ import io.omnipaxos.support.internal.shared.Attendance;
 import io.omnipaxos.support.internal.shared.EntryLimit;
 import io.omnipaxos.support.internal.shared.Instance;
 import io.omnipaxos.support.internal.shared.Page;
+import io.omnipaxos.support.internal.shared.Schema;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SharedSnapshot;
 import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The logs of a cluster in tables that all its instances share: in PostgreSQL, MySQL,
@@ -53,7 +53,7 @@ public final class JdbcSharedStorage implements SharedStorage {
 			+ " format_version, snapshot_id, snapshot_first, snapshot_position, snapshot_header) ";
 
 	/** Inserts all rows or none, like the other one, but without an error. */
-	private static final String REGISTER_IN_TURN = SharedSchema.IN_TURN + """
+	private static final String REGISTER_IN_TURN = Schema.IN_TURN + """
 			with fresh (cluster_name, log_name, log_id, version, id, first, last, header) as (values %s)
 			""" + REGISTER
 			+ """
@@ -146,7 +146,7 @@ public final class JdbcSharedStorage implements SharedStorage {
 	public static boolean isIn(DataSource dataSource) throws SQLException {
 		try (LentConnection lent = new LentConnection(dataSource.getConnection())) {
 			lent.setAutoCommit(true);
-			return Sql.hasTable(lent.connection(), "omnipaxos_shared_log");
+			return Schema.of(lent.connection()).has("omnipaxos_shared_log");
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
+import io.omnipaxos.support.internal.shared.Schema;
 import io.omnipaxos.support.internal.shared.SqlFault;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
@@ -65,11 +66,12 @@ final class JdbcWorkflowTable implements WorkflowTable {
 		}
 		String script = "Run the script %s: see docs/reference/sql-schemas.md".formatted(session.script());
 		try {
-			if (!Sql.hasTable(session.connection(), NAME)) {
+			Schema schema = Schema.of(session.connection());
+			if (!schema.has(NAME)) {
 				if (!create) {
 					return Optional.of("The table omnipaxos_workflow is missing. Restore it from a backup");
 				}
-				SharedSchema.create(session, NAME);
+				schema.create(NAME);
 			}
 			session.change("insert into omnipaxos_workflow select * from omnipaxos_workflow where 1 = 0");
 			session.change("update omnipaxos_workflow set revision = 0 where 1 = 0");
@@ -188,7 +190,7 @@ final class JdbcWorkflowTable implements WorkflowTable {
 			try {
 				return (session.sql() == SharedSql.POSTGRESQL)
 						? Sql.isTrue(session.connection(), "select has_table_privilege(to_regclass(?), 'select')", NAME)
-						: Sql.hasTable(session.connection(), NAME);
+						: Schema.of(session.connection()).has(NAME);
 			}
 			catch (SQLException ex) {
 				if (SqlFault.of(ex) == SqlFault.DENIED) {

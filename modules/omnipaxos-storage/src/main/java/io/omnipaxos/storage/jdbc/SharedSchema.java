@@ -1,32 +1,20 @@
 package io.omnipaxos.storage.jdbc;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
 import io.omnipaxos.storage.jdbc.KeptConnection.Session;
 import io.omnipaxos.support.internal.shared.Anchor;
+import io.omnipaxos.support.internal.shared.Schema;
 import io.omnipaxos.support.internal.shared.SharedStorage.Append;
 
-/** Creates the tables of shared logs, and checks that a database can run them. */
+/** Knows the tables of shared logs, and checks that a database can run them. */
 final class SharedSchema {
-
-	/**
-	 * Makes instances that start together take turns, as PostgreSQL logs an error for
-	 * each conflict. The lock ends with the statements that are sent with it. No log uses
-	 * this key, and the tables of projections and workflows are created under it, too.
-	 */
-	static final String IN_TURN = "select pg_advisory_xact_lock(-7001); ";
 
 	private static final List<String> TABLES = Stream.of("log", "batch", "snapshot", "instance")
 		.map("omnipaxos_shared_"::concat)
@@ -42,44 +30,14 @@ final class SharedSchema {
 	private SharedSchema() {
 	}
 
-	/**
-	 * Creates the tables that the session does not find. On its own, "if not exists" only
-	 * looks into the first schema of PostgreSQL's search path, and would hide the tables
-	 * in a later one.
-	 */
 	static boolean createMissing(Session session) throws SQLException {
+		Schema schema = Schema.of(session.connection());
 		for (String table : TABLES) {
-			if (!Sql.hasTable(session.connection(), table)) {
-				create(session, table);
+			if (!schema.has(table)) {
+				schema.create(table);
 			}
 		}
 		return true;
-	}
-
-	/** Creates a table with its indexes. MySQL has those within the table's statement. */
-	static void create(Session session, String table) throws SQLException {
-		String statements = Stream.of(script(session.script()).split(";", -1))
-			.filter((one) -> one.contains(table + " ("))
-			.collect(Collectors.joining(";"));
-		try {
-			Sql.lastChange(session.connection(),
-					(session.sql() == SharedSql.POSTGRESQL) ? IN_TURN + statements : statements);
-		}
-		catch (SQLException ex) {
-			// A migration may create the table at the same time.
-			if (!Set.of("23505", "42P07", "42710").contains(String.valueOf(ex.getSQLState()))) {
-				throw ex;
-			}
-		}
-	}
-
-	private static String script(String name) {
-		try (InputStream in = Objects.requireNonNull(SharedSchema.class.getResourceAsStream(name), name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 	/** Runs the statements of an instance on a log that does not exist. */

@@ -2,9 +2,9 @@ package io.omnipaxos.storage.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Locale;
 
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 
 /** The parts of the statements on shared logs that differ between databases. */
 enum SharedSql {
@@ -27,10 +27,10 @@ enum SharedSql {
 	}
 
 	static SharedSql of(Connection connection) throws SQLException {
-		return switch (connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT)) {
-			case "postgresql" -> POSTGRESQL;
-			case "mariadb", "mysql" -> MYSQL;
-			case "h2" -> H2;
+		return switch (DatabaseKind.of(connection)) {
+			case POSTGRESQL -> POSTGRESQL;
+			case MARIADB, MYSQL -> MYSQL;
+			case H2 -> H2;
 			default -> throw new StorageException(
 					"Instances can share their logs in PostgreSQL, MySQL, MariaDB or H2, but not in "
 							+ connection.getMetaData().getDatabaseProductName(),

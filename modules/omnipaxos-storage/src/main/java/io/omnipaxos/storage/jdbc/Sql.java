@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Executes statements with parameters. */
 final class Sql {
 
-	private static final String KNOWN_TO_H2 = "select exists (select 1 from INFORMATION_SCHEMA.TABLES where TABLE_NAME"
-			+ " ilike ?1 union all select 1 from INFORMATION_SCHEMA.SYNONYMS where SYNONYM_NAME ilike ?1)";
-
 	private Sql() {
 	}
 
@@ -54,29 +51,6 @@ final class Sql {
 				hasRows = statement.getMoreResults();
 			}
 			return changed;
-		}
-	}
-
-	/**
-	 * Returns whether statements find a table. PostgreSQL and H2 are asked in a way that
-	 * leaves no error in their logs.
-	 */
-	static boolean hasTable(Connection connection, String table) throws SQLException {
-		String product = connection.getMetaData().getDatabaseProductName();
-		if ("PostgreSQL".equals(product)) {
-			return isTrue(connection, "select to_regclass('%s') is not null".formatted(table));
-		}
-		if ("H2".equals(product) && !isTrue(connection, KNOWN_TO_H2, table)) {
-			return false;
-		}
-		try {
-			return rows(connection, "select 1 from %s where 1 = 0".formatted(table), (row) -> true).isEmpty();
-		}
-		catch (SQLException ex) {
-			if (SqlFailures.isTableMissing(ex)) {
-				return false;
-			}
-			throw ex;
 		}
 	}
 

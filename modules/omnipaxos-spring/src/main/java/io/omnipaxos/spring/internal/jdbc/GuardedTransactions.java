@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.omnipaxos.spring.internal.jdbc.TransactionWatch.Target;
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,7 +112,7 @@ public final class GuardedTransactions {
 			@Override
 			protected void applyStatementSettings(Statement statement) throws SQLException {
 				super.applyStatementSettings(statement);
-				if (Server.of(statement.getConnection()) != Server.H2 && statement.getQueryTimeout() == 0) {
+				if (DatabaseKind.of(statement.getConnection()) != DatabaseKind.H2 && statement.getQueryTimeout() == 0) {
 					statement.setQueryTimeout((int) limit.toSeconds());
 				}
 			}
@@ -120,13 +121,13 @@ public final class GuardedTransactions {
 	}
 
 	/** Returns the server of the current transaction. */
-	public Server server() {
-		return Objects.requireNonNull(this.jdbc.execute((ConnectionCallback<Server>) Server::of));
+	public DatabaseKind server() {
+		return Objects.requireNonNull(this.jdbc.execute((ConnectionCallback<DatabaseKind>) DatabaseKind::of));
 	}
 
 	/** Returns whether the current transaction can use the functions of PostgreSQL. */
 	public boolean isPostgreSql() {
-		return !this.imitation && server() == Server.POSTGRESQL;
+		return !this.imitation && server() == DatabaseKind.POSTGRESQL;
 	}
 
 	/**
@@ -248,12 +249,12 @@ public final class GuardedTransactions {
 	}
 
 	private void watch(Connection connection, boolean pausing, boolean lockedOut) throws SQLException {
-		Server server = Server.of(connection);
-		if (server != Server.POSTGRESQL && server != Server.MYSQL) {
+		DatabaseKind server = DatabaseKind.of(connection);
+		if (server != DatabaseKind.POSTGRESQL && !server.isMySqlOrMariaDb()) {
 			return;
 		}
 		try {
-			Sessions sessions = (server == Server.MYSQL) ? Sessions.MYSQL : Sessions.POSTGRESQL;
+			Sessions sessions = server.isMySqlOrMariaDb() ? Sessions.MYSQL : Sessions.POSTGRESQL;
 			Target target = new Target(this.dataSource, this.bypass, sessions);
 			WatchedTransaction transaction = new WatchedTransaction(connection, target,
 					Statements.within(Sessions.SILENCE, connection, (open) -> sessions.mark(open, pausing)));

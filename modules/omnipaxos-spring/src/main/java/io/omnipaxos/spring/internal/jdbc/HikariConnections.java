@@ -10,6 +10,7 @@ import com.zaxxer.hikari.HikariCredentialsProvider;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -73,7 +74,7 @@ final class HikariConnections {
 			return null;
 		}
 		try (Connection connection = pool.getConnection()) {
-			boolean lost = Server.of(connection) == Server.POSTGRESQL
+			boolean lost = DatabaseKind.of(connection) == DatabaseKind.POSTGRESQL
 					&& !pool.getSchema().equals(connection.getSchema());
 			return lost ? pool.getSchema() : null;
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class OpenTables {
 	 */
 	public static void warn(DataSource dataSource, String names) {
 		try (Connection connection = dataSource.getConnection()) {
-			List<String> open = (Server.of(connection) != Server.POSTGRESQL) ? List.of()
+			List<String> open = (DatabaseKind.of(connection) != DatabaseKind.POSTGRESQL) ? List.of()
 					: Statements.within(Sessions.SILENCE, connection, (same) -> find(same, names));
 			if (!open.isEmpty()) {
 				logger.warn(

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.support.internal.shared.DatabaseKind;
 import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +85,7 @@ public final class OwnConnections extends AbstractDataSource {
 
 	private static List<String> describe(Connection connection) throws SQLException {
 		return Statements.within(Sessions.SILENCE, connection, (open) -> {
-			List<String> facts = new ArrayList<>(Statements.run(open, (Server.of(open) == Server.POSTGRESQL)
+			List<String> facts = new ArrayList<>(Statements.run(open, (DatabaseKind.of(open) == DatabaseKind.POSTGRESQL)
 					? "SELECT current_user, current_schemas(false)" : "SELECT current_user"));
 			facts.add("%s %s %s".formatted(open.getMetaData().getURL(), open.getCatalog(), open.getSchema()));
 			// A rollback would undo what the pool has set in a new connection.

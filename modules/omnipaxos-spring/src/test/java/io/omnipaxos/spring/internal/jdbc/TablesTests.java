@@ -13,18 +13,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class TablesTests {
 
-	private static final Table ORDERS = new Table("orders", "id BIGINT NOT NULL PRIMARY KEY");
+	private static final String POSITIONS = "omnipaxos_projection";
 
 	@Test
 	void creatingATableLeavesNoErrorInTheTraceFileOfH2(@TempDir Path directory) {
 		try (SingleConnectionDataSource dataSource = new SingleConnectionDataSource(
 				"jdbc:h2:file:" + directory.resolve("shop"), true)) {
 			Tables tables = new Tables(GuardedTransactions.of(new JdbcTransactionManager(dataSource)));
-			assertThat(tables.has(ORDERS)).isFalse();
+			assertThat(tables.has(POSITIONS)).isFalse();
 
-			tables.require("orders", List.of(ORDERS));
+			tables.require("projections", List.of(POSITIONS));
 
-			assertThat(tables.has(ORDERS)).isTrue();
+			assertThat(tables.has(POSITIONS)).isTrue();
 		}
 		assertThat(directory.resolve("shop.trace.db")).doesNotExist();
 	}
