@@ -86,6 +86,8 @@
 		<skipITs>${skipTests}</skipITs>
 		<!-- Processes that share a module's test classes; more where these take long, or wait. -->
 		<forkCount>1</forkCount>
+		<!-- The same for large modules. A second process repeats the warm-up, which only pays in the profile "full". -->
+		<forks.large>1</forks.large>
 		<!-- Whether a process runs six test classes at a time. It takes less processor time than several processes. -->
 		<parallel.classes>false</parallel.classes>
 		<!-- They live for a minute, too short for the optimising compiler to earn what it takes. -->
@@ -427,6 +429,7 @@
 			<id>full</id>
 			<properties>
 				<groups>!(long | protocol)</groups>
+				<forks.large>2</forks.large>
 			</properties>
 			<modules>
 				<!-- It downloads the systems that it compares. -->

@@ -13,7 +13,7 @@
 
 	<properties>
 		<!-- Nodes that wait for each other leave both cores idle half of the time. -->
-		<forkCount>2</forkCount>
+		<forkCount>${forks.large}</forkCount>
 	</properties>
 
 	<dependencies>

@@ -13,7 +13,7 @@
 	<description>The OmniPaxos protocol as a deterministic state machine.</description>
 
 	<properties>
-		<forkCount>2</forkCount>
+		<forkCount>${forks.large}</forkCount>
 	</properties>
 
 	<dependencies>

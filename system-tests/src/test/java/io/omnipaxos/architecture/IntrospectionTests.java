@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and no compiler warns of that. The sources are searched, because ArchUnit does not see
  * the texts that name class files and hidden classes.
  */
+@Tag("full")
 class IntrospectionTests {
 
 	private static final String STACKS = """

@@ -6,6 +6,7 @@ import java.util.Map;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -15,6 +16,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Tag("full")
 @SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10" })
 class CompactionTests {
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Runs the store with the settings of the README, except that it is the only node. */
+@Tag("full")
 class ReadmeTests {
 
 	@TempDir

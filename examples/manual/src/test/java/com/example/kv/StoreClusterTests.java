@@ -4,10 +4,12 @@ import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.ReplicatedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("full")
 @OmniPaxosTest(nodes = 3)
 class StoreClusterTests {
 

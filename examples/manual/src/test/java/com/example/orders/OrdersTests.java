@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.omnipaxos.work.DurableWork;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,6 +22,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
+@Tag("full")
 @SpringBootTest
 class OrdersTests {
 

@@ -22,12 +22,14 @@ import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.storage.file.FileStorageFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each nested class is one release of the same state and its command. */
+@Tag("full")
 class RenamingTests {
 
 	@TempDir

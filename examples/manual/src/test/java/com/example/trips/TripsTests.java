@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkFailedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mockito.InOrder;
 
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.willThrow;
 import static org.mockito.Mockito.inOrder;
 
+@Tag("full")
 @SpringBootTest
 class TripsTests {
 

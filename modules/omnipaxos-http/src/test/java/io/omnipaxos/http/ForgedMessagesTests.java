@@ -24,6 +24,7 @@ import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -92,6 +93,7 @@ class ForgedMessagesTests {
 	}
 
 	@Test
+	@Tag("full")
 	void noLineIsForgedAndNoneIsLong(CapturedOutput output) throws IOException {
 		ask("maintenance", "{\"kind\":\"TAKE_BACK\",\"log\":\"a\\nERROR forged\"}");
 		ask("maintenance", "{\"kind\":\"TAKE_BACK\",\"log\":\"%s\"}".formatted("b".repeat(10_000_000)));
@@ -104,6 +106,7 @@ class ForgedMessagesTests {
 	}
 
 	@Test
+	@Tag("full")
 	void noAddressIsCalledThatNoOperatorHasNamed() throws IOException {
 		sendAll("{\"4\":\"http://127.0.0.1:1\",\"5\":\"http://127.0.0.1:1\"}");
 

@@ -15,6 +15,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.test.FreePorts;
 import io.omnipaxos.test.internal.Timings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A node follows a cluster of which it learns one address when it starts.
  */
+@Tag("full")
 class FoundClusterTests {
 
 	private static final EntryType<String> TYPE = EntryType.of(String.class);

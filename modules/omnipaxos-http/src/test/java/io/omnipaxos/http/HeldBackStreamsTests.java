@@ -100,6 +100,7 @@ class HeldBackStreamsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aSeriesEndsWhenItsSenderStops() {
 		try (TestNode first = node(1, StreamSecurity.NONE, this::readingAhead);
 				TestNode second = node(2, StreamSecurity.NONE, TestNode::tomcat)) {

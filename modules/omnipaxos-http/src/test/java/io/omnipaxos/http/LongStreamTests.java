@@ -12,6 +12,7 @@ import io.omnipaxos.node.TransportHandler;
 import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ class LongStreamTests {
 	}
 
 	@Test
+	@Tag("full")
 	void whatABodyThatNeverEndsCarriesIsTakenAsItComes() throws IOException {
 		this.node.start(this.handler);
 		try (HandMadeStream stream = open(1)) {

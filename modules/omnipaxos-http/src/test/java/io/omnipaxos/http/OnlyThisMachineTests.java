@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.core.model.NodeId;
 import org.awaitility.Awaitility;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,6 +48,7 @@ class OnlyThisMachineTests {
 
 	/** A client that does not ask first is refused, too. */
 	@Test
+	@Tag("full")
 	void takesNoStreamThatWasNotAskedFor() throws Exception {
 		Map<NodeId, Integer> ports = TestNode.freePorts(1, 2, 3);
 		RecordingHandler one = new RecordingHandler();

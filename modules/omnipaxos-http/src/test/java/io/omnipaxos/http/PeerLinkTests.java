@@ -265,6 +265,7 @@ class PeerLinkTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "a\nERROR %s\r\n\r\n", "HTTP/1.1 403 No\r\na:\u0085ERROR %s\r\nContent-Length: -1\r\n\r\n" })
+	@Tag("full")
 	void norDoesItForgeOneWithWhatIsNoAnswer(String answer, CapturedOutput output) throws IOException {
 		assertThatStaysOnOneLine(answer.formatted("b".repeat(100_000)), output);
 	}
@@ -289,6 +290,7 @@ class PeerLinkTests {
 	 * one.
 	 */
 	@Test
+	@Tag("full")
 	void eachOfTwoAddressesIsReportedOnceWithWhatIsWrongThere(CapturedOutput output) throws IOException {
 		try (StuckPeer named = new StuckPeer("HTTP/1.1 404 None\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
 				StuckPeer set = new StuckPeer("HTTP/1.1 421 Other\r\nConnection: close\r\nContent-Length: 0\r\n\r\n")) {

@@ -90,6 +90,7 @@ class PeerStreamServerTests {
 	}
 
 	@Test
+	@Tag("full")
 	void whoShowsNoCertificateIsNotHeard(@TempDir Path directory) throws IOException {
 		TestAuthority authority = new TestAuthority(directory, "authority");
 		PeerStreams withoutKey = streams(TWO, with(authority.bundleWithoutKey()));

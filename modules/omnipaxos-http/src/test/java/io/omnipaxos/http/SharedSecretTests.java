@@ -7,12 +7,14 @@ import java.util.Map;
 import io.omnipaxos.core.model.NodeId;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Nodes connect to each other if they share a secret, and to no others. */
+@Tag("full")
 class SharedSecretTests {
 
 	private static final NodeId ONE = new NodeId(1);

@@ -25,6 +25,7 @@ import static org.awaitility.Awaitility.await;
  * Readers wait at the socket. If a version of Tomcat prevented that, streams would still
  * work, and only these tests would fail.
  */
+@Tag("full")
 class TomcatSocketTests {
 
 	@Test
@@ -33,7 +34,6 @@ class TomcatSocketTests {
 	}
 
 	@Test
-	@Tag("full")
 	void soDoesAReaderWithTls(@TempDir Path directory) throws Exception {
 		TestAuthority authority = new TestAuthority(directory, "authority");
 		Path keys = authority.issue("kv");

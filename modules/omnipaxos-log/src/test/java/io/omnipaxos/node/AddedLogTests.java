@@ -20,6 +20,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -107,6 +108,7 @@ class AddedLogTests {
 
 	/** By then, the log has its own leader, and a majority that has to follow. */
 	@Test
+	@Tag("full")
 	void membersChangeAfterItHasBegun() {
 		upgrade(1);
 		upgrade(2);

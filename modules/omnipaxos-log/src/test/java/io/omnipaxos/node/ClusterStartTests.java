@@ -53,6 +53,7 @@ class ClusterStartTests {
 	}
 
 	@Test
+	@Tag("full")
 	void emptyNodesDoNotReplaceTheLogOfANodeThatIsMissing() {
 		this.cluster.start();
 		resultOf(this.cluster.log(N1).append("kept"));

@@ -14,6 +14,7 @@ import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -174,6 +175,7 @@ class FailStopTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aStorageThatIsAwayForAWhileHoldsUpASnapshotAndNothingElse() {
 		try (TestCluster cluster = TestCluster.of(1)
 			.with(TextSnapshotter.type())

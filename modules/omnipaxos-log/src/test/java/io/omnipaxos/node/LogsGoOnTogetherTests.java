@@ -13,8 +13,8 @@ import java.util.stream.LongStream;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.Role;
-import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.AcceptMessage.AcceptDecide;
+import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.PrepareMessage.Promise;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Entry;
@@ -23,6 +23,7 @@ import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -126,6 +127,7 @@ class LogsGoOnTogetherTests {
 
 	/** It would start again on the remaining node, once that has the log as well. */
 	@Test
+	@Tag("full")
 	void aLogIsNotLeftToANodeThatIsToGetItWithTheNextRelease() {
 		for (long pid : List.of(1L, 2L)) {
 			this.nodes.remove(pid).stop(Duration.ofSeconds(2));

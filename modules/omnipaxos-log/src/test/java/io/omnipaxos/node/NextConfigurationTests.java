@@ -8,6 +8,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.test.internal.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -105,6 +106,7 @@ class NextConfigurationTests {
 
 	/** While one log waits for others, its peers would wait for it. */
 	@Test
+	@Tag("full")
 	void noLogEndsBeforeEachHasALeader() {
 		try (OmniPaxosNode node = start(node(2).begunIn("a", 2))) {
 			CompletableFuture<Void> ended = node.reconfigure(ClusterConfig.of(3, 1));

@@ -13,6 +13,7 @@ import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -98,6 +99,7 @@ class SlowStorageTests {
 	 * requests.
 	 */
 	@Test
+	@Tag("full")
 	void readsThatWereGivenUpCountUntilTheReplicaHasTakenNote() {
 		try (TestCluster cluster = TestCluster.of(1).with(N1, this.storage).start()) {
 			ReplicatedLog<String> log = cluster.log(N1);

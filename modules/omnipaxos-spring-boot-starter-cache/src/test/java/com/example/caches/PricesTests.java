@@ -2,6 +2,7 @@ package com.example.caches;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @OmniPaxosTest(classes = PricesTests.Application.class,
 		properties = "spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=10m")
+@Tag("full")
 class PricesTests {
 
 	@Test

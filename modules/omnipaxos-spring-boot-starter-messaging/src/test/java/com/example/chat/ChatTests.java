@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ import static org.awaitility.Awaitility.await;
 @Timeout(120)
 @OmniPaxosTest(nodes = 2, classes = ChatTests.Application.class, web = true,
 		properties = { "server.address=127.0.0.1", "server.shutdown=immediate" })
+@Tag("full")
 class ChatTests {
 
 	private final TestCluster cluster;

@@ -18,6 +18,7 @@ import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.storage.file.ShortSegments;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A process temporarily has no file descriptors left when a log needs one. */
 @EnabledOnOs(value = { OS.LINUX, OS.MAC }, disabledReason = "needs ulimit")
+@Tag("full")
 class TooManyFilesTests {
 
 	private static final int ENTRY_BYTES = 40_000;

@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Workflows on a shared database, whose table has those that rest. */
+@Tag("full")
 class ArchiveTests {
 
 	/** Every work leaves the heap as soon as it can. */
@@ -81,7 +82,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void theStepsOfAFinishedWorkflowOutlastItsNodes() {
 		try (WorkCluster cluster = cluster(ALL)) {
 			answer(cluster.work(1).start("order-1", Shop::pay, "tea"));
@@ -96,7 +96,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void callersFindAFinishedWorkflowThatHasLeftTheHeap() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -124,7 +123,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aWaitingWorkflowReturnsForAnAnswerAMessageAndACancellation() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -149,7 +147,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aWaitingWorkflowReturnsForItsTimerAndItsDeadline() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			String sleeping = waitingInTable(cluster, "shop.rest");
@@ -170,7 +167,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aBacklogWaitsInTheTableAndKeepsItsOrderWhenItsWriterIsKilled() {
 		List<String> ids = IntStream.range(0, 40).mapToObj("mail-%02d"::formatted).toList();
 		try (WorkCluster cluster = cluster(NONE)) {
@@ -200,7 +196,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aBacklogKeepsMovingWhileWritesAreBlockedAndItsRowsKeepTheirArguments() throws SQLException {
 		List<String> ids = IntStream.range(0, 10).mapToObj("mail-%d"::formatted).toList();
 		sql("set default_lock_timeout 60000");
@@ -237,7 +232,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void theOldRowsOfFailedWorkflowsDoNotBlockTheNextBacklog() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			queueAndResume(cluster, "bad");
@@ -262,7 +256,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aRowThatTheDatabaseRefusesBlocksNoOther() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			answer(cluster.work(0).start("first", Shop::check, "good"));
@@ -279,7 +272,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void listsAndChangesOfManyIncludeTheTable() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(0);
@@ -308,7 +300,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void failedWorkflowsLeaveTheHeapAndOperatorsStillFindThemByTheirCause() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(0);
@@ -336,7 +327,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aFamilyLeavesTheHeapAndReturnsForAnAnswerToTheChildOrACancellationOfTheParent() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -353,7 +343,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void theHolderAndTheQueueOfAKeyLeaveTheHeapAndKeepTheirOrder() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -370,7 +359,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void queuedWorkflowsInTheTableAreListedAndOutliveTheirDeadlines() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -391,7 +379,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void erasingClearsTheRowsOfAWorkflowAndItsChildrenAndKeepsTheirIds() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -419,7 +406,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aChildDoesNotReplaceAWorkflowInTheTable() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			answer(cluster.work(0).start("order-1/payment", Shop::approve, "tea"));
@@ -433,7 +419,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void onlyWorkflowsThatNeitherRestNorHaveEndedMayRepeatAStep() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(1);
@@ -454,7 +439,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void anIdIsFreeOnceItsRowHasExpired() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(2);
@@ -474,7 +458,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aReleaseThatNoLongerWaitsWakesTheWorkflowsInTheTable() {
 		try (WorkCluster cluster = new WorkCluster(this.database, NONE, new OwnRelease(this.shop))) {
 			answer(cluster.work(0).start("order-1", "shop.approve", "tea"));
@@ -490,7 +473,6 @@ class ArchiveTests {
 	}
 
 	@Test
-	@Tag("full")
 	void withoutItsTableAStateThatHasEvictedStartsNothing() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			answer(cluster.work(0).start("order-1", Shop::pay, "tea"));

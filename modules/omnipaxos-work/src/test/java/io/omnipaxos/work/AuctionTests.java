@@ -3,11 +3,13 @@ package io.omnipaxos.work;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.test.internal.Effort;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** Seeded histories of an {@link Auction}. */
+@Tag("full")
 class AuctionTests {
 
 	private static final int SEEDS = Effort.times(5);

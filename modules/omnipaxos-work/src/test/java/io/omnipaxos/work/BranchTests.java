@@ -55,6 +55,7 @@ class BranchTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aStepWithAResultUndoesTheWorkOnce() {
 		DurableWork work = cluster.work(0);
 		answer(work.start("refunded", Branches::refunded, "x"));

@@ -4,12 +4,14 @@ import java.time.Duration;
 
 import io.omnipaxos.work.WorkStatus.State;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Works that wait while the clocks of all nodes are set back. */
+@Tag("full")
 class ClockTests {
 
 	/** The second wait of the method was scheduled by the wrong time. */

@@ -17,6 +17,7 @@ import io.omnipaxos.work.internal.state.UserCommand;
 import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -203,6 +204,7 @@ class DeliveryTests {
 	}
 
 	@Test
+	@Tag("full")
 	void repeatedStartsBetweenMessagesDoNotReorderThem() {
 		DurableWork work = cluster.work(0);
 		List<Integer> scans = IntStream.range(0, 100).boxed().toList();

@@ -14,6 +14,7 @@ import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -71,6 +72,7 @@ class DurableWorkTests {
 
 	/** A follower may ask for the result before the leader has decided the start. */
 	@Test
+	@Tag("full")
 	void callersNeedNotWaitForTheStart() {
 		for (int i = 0; i < 60; i++) {
 			DurableWork work = cluster.work(i % 3);

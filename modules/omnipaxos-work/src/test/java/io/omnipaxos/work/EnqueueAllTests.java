@@ -38,6 +38,7 @@ import io.omnipaxos.work.internal.state.UserCommand.StartAll.Declined;
 import io.omnipaxos.work.internal.state.WorkTable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -75,6 +76,7 @@ class EnqueueAllTests {
 	}
 
 	@Test
+	@Tag("full")
 	void jobsRunOnceInTheOrderOfTheirKey() {
 		start();
 		answer(this.work.pause("book"));

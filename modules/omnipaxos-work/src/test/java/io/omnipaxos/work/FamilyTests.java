@@ -11,6 +11,7 @@ import io.omnipaxos.work.Trip.Change;
 import io.omnipaxos.work.WorkStatus.State;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Seeded histories of a {@link Family}, in which two releases take turns. */
+@Tag("full")
 class FamilyTests {
 
 	private static final int SEEDS = Effort.times(20);

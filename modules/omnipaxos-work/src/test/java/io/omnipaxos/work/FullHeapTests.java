@@ -56,6 +56,7 @@ class FullHeapTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aBurstOfStartsIsRefusedAtTheLimitUntilWorkflowsAreCancelled() {
 		List<CompletableFuture<Boolean>> starts = IntStream.range(0, 300)
 			.mapToObj((number) -> this.work.start("order-" + number, Methods::approve, LARGE))
@@ -124,6 +125,7 @@ class FullHeapTests {
 	}
 
 	@Test
+	@Tag("full")
 	void finishedWorkflowsThatFillTheRoomLoseResultsAndKeepTheirIds() {
 		IntStream.range(0, 78).forEach((number) -> {
 			answer(this.work.start("echo-" + number, Methods::echo, LARGE));

@@ -32,6 +32,7 @@ class HandOverTests {
 	private final List<Slow> beans = IntStream.range(0, 3).mapToObj(Slow::new).toList();
 
 	@Test
+	@Tag("full")
 	void anotherNodeContinuesAfterTheLease() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), WorkCluster.SHORT_LEASE)) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
@@ -53,6 +54,7 @@ class HandOverTests {
 	}
 
 	@Test
+	@Tag("full")
 	void anotherNodeContinuesBeforeTheLeaseIfAProcessHasEnded() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
@@ -74,6 +76,7 @@ class HandOverTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aNodeBehindARelayKeepsItsWorks() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			Replicated<WorkTable> table = cluster.state(0, WorkTable.TYPE);
@@ -105,6 +108,7 @@ class HandOverTests {
 
 	/** It keeps its lease, because it can still store locks. */
 	@Test
+	@Tag("full")
 	void anotherNodeContinuesWhenOneCannotStoreWorksAnyMore() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.work(0).start("slow", Slow::work, "x"));
@@ -176,6 +180,7 @@ class HandOverTests {
 	}
 
 	@Test
+	@Tag("full")
 	void othersContinueAtOnceWhatAStoppingNodeHasNoThreadFor() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)))) {
 			answer(cluster.stop(1));
@@ -220,6 +225,7 @@ class HandOverTests {
 	 * them.
 	 */
 	@Test
+	@Tag("full")
 	void aNodeStopsWhileItWaitsForAMajorityToTakePart() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(this.beans.get(node)), WorkCluster.SHORT_LEASE)) {
 			for (int node = 0; node < this.beans.size(); node++) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import io.omnipaxos.work.WorkStatus.State;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class IndependentBranchTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aWindowOfChildrenDoesNotReplayItsBranchesForEachChild() {
 		answer(cluster.work(0).start("window", Batches::window, 200));
 		assertThat(cluster.work(0).result("window", int.class)).succeedsWithin(Duration.ofMinutes(2)).isEqualTo(200);

@@ -220,6 +220,7 @@ class QueueTests {
 	}
 
 	@Test
+	@Tag("full")
 	void pollingIsNeverStuckAndFailuresWithShortPausesOnlyAfterMinutes() {
 		answer(this.work.start("polls", "poll", 99));
 		answer(this.work.start("fails", "poll", 1));

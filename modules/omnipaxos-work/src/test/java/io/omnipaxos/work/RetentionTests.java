@@ -19,6 +19,7 @@ import io.omnipaxos.work.internal.state.RunCommand.End;
 import io.omnipaxos.work.internal.state.UserCommand.Start;
 import io.omnipaxos.work.internal.state.WorkTable;
 import io.omnipaxos.work.internal.state.WorkerCommand.Join;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +35,7 @@ class RetentionTests {
 			List.of(new Join("lock", Set.of(METHOD))));
 
 	@Test
+	@Tag("full")
 	void aLongerTimeOutlastsTheTimersOfThePreviousOnes() {
 		finish("a", "1");
 		keep(DAY, 10, 1 << 20);
@@ -46,6 +48,7 @@ class RetentionTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aShorterTimeAppliesToWorksThatHaveEndedBefore() {
 		finish("a", "1");
 		finish("b", "1");
@@ -59,6 +62,7 @@ class RetentionTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aLowerNumberAppliesAtOnce() {
 		List.of("a", "b", "c").forEach((id) -> finish(id, "1"));
 		keep(DAY, 2, 1 << 20);
@@ -67,6 +71,7 @@ class RetentionTests {
 
 	/** The check also applies each command to a table that comes from a snapshot. */
 	@Test
+	@Tag("full")
 	void sizesCountTwoBytesForEachCharacterOfATextBeyondLatin1() {
 		keep(DAY, 10, 35_000);
 		List.of("a", "b", "c").forEach((id) -> finish(id, "x".repeat(10_000)));

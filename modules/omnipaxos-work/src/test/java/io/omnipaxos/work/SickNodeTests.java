@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.node.state.StateStatus.Condition;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.work.WorkCluster.answer;
@@ -29,6 +30,7 @@ class SickNodeTests {
 
 	/** For example, it has no route to the bank. */
 	@Test
+	@Tag("full")
 	void aStepThatHasFailedIsTriedOnAnotherNode() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
 			answer(cluster.work(0).start("order", Bank::payWhereItIsNotTheFirst, "book"));
@@ -51,6 +53,7 @@ class SickNodeTests {
 
 	/** Steps could store its wrong answers. */
 	@Test
+	@Tag("full")
 	void aNodeWhoseStateDiffersRunsNoWorksButKnowsTheirResults() {
 		try (WorkCluster cluster = new WorkCluster((node) -> List.of(new Bank(node)))) {
 			answer(cluster.stock(0).submit(Stock.Count.begin()));

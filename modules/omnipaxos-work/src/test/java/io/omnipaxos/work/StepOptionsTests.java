@@ -134,6 +134,7 @@ class StepOptionsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void manyWorksAreListedInPagesAndRetriedWithTheStepsWhoseFailureTheyHaveCaught() {
 		DurableWork work = cluster.work(0);
 		List<String> ids = List.of("batch-1", "batch-2", "batch-3");

@@ -4,12 +4,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.omnipaxos.test.internal.Effort;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** Seeded histories of {@link Twins}. */
+@Tag("full")
 class TwinsTests {
 
 	private static final int SEEDS = Effort.times(20);

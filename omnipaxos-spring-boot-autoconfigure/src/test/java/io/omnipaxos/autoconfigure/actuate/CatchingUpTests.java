@@ -26,6 +26,7 @@ import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * has their entries.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class CatchingUpTests {
 
 	private final LocalNetwork network = new LocalNetwork();

@@ -16,6 +16,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.test.storage.SmallDisk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application whose node's storage fails: it keeps running, reports the problem, and
  * has every answered write after its next start.
  */
+@Tag("full")
 class FailingStorageTests {
 
 	private static final int MOST_APPENDS = 500;

@@ -25,6 +25,7 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -44,6 +45,7 @@ import static org.awaitility.Awaitility.await;
  * A new version of an application adds a log, and is deployed to one node after the
  * other: to the next only once the previous one is healthy.
  */
+@Tag("full")
 class RolloutTests {
 
 	private final LocalNetwork network = new LocalNetwork();

@@ -27,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Three applications in one process, with real web servers and databases, agree on their
  * logs, and any one of them may be missing.
  */
+@Tag("full")
 class ClusterTests {
 
 	private static TestCluster cluster;
@@ -101,7 +102,6 @@ class ClusterTests {
 	 */
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	@Tag("full")
 	void anApplicationThatWasOnlyStoppedGoesOnWhenItIsStartedAgain(CapturedOutput output) {
 		long from = cluster.append(1, "before");
 		ConfigurableApplicationContext application = cluster.context(1);
@@ -119,7 +119,6 @@ class ClusterTests {
 	}
 
 	@Test
-	@Tag("full")
 	void everythingIsThereWhenAllHaveBeenAway() {
 		long from = cluster.append(1, "before");
 

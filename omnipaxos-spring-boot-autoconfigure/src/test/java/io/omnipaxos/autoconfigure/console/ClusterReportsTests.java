@@ -17,11 +17,13 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.health.NodeHealth;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("full")
 class ClusterReportsTests {
 
 	private static final EntryType<String> WORDS = EntryType.of(String.class).named("words");

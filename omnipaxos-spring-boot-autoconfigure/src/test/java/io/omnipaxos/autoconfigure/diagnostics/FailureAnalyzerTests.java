@@ -53,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * type.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class FailureAnalyzerTests {
 
 	private static final Map<String, Object> ALONE = Map.of("omnipaxos.server.pid", 1, "omnipaxos.cluster.nodes", "1",
@@ -165,7 +166,6 @@ class FailureAnalyzerTests {
 	}
 
 	@Test
-	@Tag("full")
 	void logThatWasUsedWithOtherNodes(CapturedOutput output, @TempDir Path directory) {
 		Object[] alone = { "spring.datasource.url", "jdbc:h2:file:" + directory.resolve("db"), "omnipaxos.storage.type",
 				"jdbc", "omnipaxos.storage.jdbc.initialize-schema", "always", "spring.main.sources",
@@ -241,7 +241,6 @@ class FailureAnalyzerTests {
 
 	/** Spring's tests keep the application of one class while that of the next starts. */
 	@Test
-	@Tag("full")
 	void databaseThatAnotherApplicationOfThisProcessUses(CapturedOutput output, @TempDir Path directory) {
 		Object[] database = { "spring.datasource.url", "jdbc:h2:file:" + directory.resolve("db"),
 				"omnipaxos.storage.type", "jdbc", "omnipaxos.storage.jdbc.initialize-schema", "always",

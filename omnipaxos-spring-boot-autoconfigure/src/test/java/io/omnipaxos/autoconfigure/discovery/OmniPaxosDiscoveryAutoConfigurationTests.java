@@ -21,6 +21,7 @@ import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.Steps;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * An application is a node if one of its beans can't be made without.
  */
+@Tag("full")
 class OmniPaxosDiscoveryAutoConfigurationTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";

@@ -29,8 +29,8 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
-import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.health.MissingDataException;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Command;
@@ -42,6 +42,7 @@ import io.omnipaxos.spring.event.StartOver;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ import static org.awaitility.Awaitility.await;
 
 /** A cluster finds the position of another cluster of its name in the database. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class EmptyStartTests {
 
 	private static final String NAME = "omnipaxos.cluster.name=hotel";

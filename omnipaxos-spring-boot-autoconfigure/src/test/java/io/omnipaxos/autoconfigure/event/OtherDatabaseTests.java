@@ -21,6 +21,7 @@ import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.MissingDataException;
 import io.omnipaxos.node.state.Replicated;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
 /** The logs have their own database, and a setting names an empty one by mistake. */
+@Tag("full")
 class OtherDatabaseTests {
 
 	private static final AutoConfigurations NODE = AutoConfigurations.of(OmniPaxosAutoConfiguration.class,

@@ -21,6 +21,7 @@ import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.event.StartOver;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -40,6 +41,7 @@ import static org.awaitility.Awaitility.await;
 
 /** An application without a web server follows the advice for its projections. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class ProjectionAdviceTests {
 
 	private final DataSource database = new DriverManagerDataSource(

@@ -9,6 +9,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class OmniPaxosFileStorageAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("full")
 	void doesNotKeepTheLogsElsewhereWhenOnlyTheDirectoryIsNamed(@TempDir Path directory) {
 		ApplicationContextRunner named = this.contextRunner
 			.withPropertyValues("omnipaxos.storage.file.path=" + directory);

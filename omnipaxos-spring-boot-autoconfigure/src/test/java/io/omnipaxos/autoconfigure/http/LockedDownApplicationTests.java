@@ -7,8 +7,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.http.internal.recognising.Members;
 import io.omnipaxos.node.internal.release.Release;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An application in which Spring Security refuses everything: peers are accepted with the
  * secret of the cluster, and no other request is.
  */
+@Tag("full")
 class LockedDownApplicationTests {
 
 	private static final String PATH = "/omnipaxos/stream";

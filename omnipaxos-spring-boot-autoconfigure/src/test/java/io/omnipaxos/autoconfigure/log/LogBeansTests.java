@@ -24,6 +24,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.test.internal.Patience;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -151,6 +152,7 @@ class LogBeansTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aMapperThatIsNamedForThemWritesEntriesAndSnapshots() {
 		this.application.withConfiguration(AutoConfigurations.of(JacksonAutoConfiguration.class))
 			.withUserConfiguration(OwnMapper.class)

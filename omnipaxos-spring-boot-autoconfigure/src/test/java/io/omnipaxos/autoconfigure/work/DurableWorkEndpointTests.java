@@ -57,6 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Works over HTTP, as an operator and the console see them. */
+@Tag("full")
 class DurableWorkEndpointTests {
 
 	private static final HttpClient http = HttpClient.newHttpClient();
@@ -279,7 +280,6 @@ class DurableWorkEndpointTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aWebInstanceStoresWorkAndSaysThatNoInstanceRunsIt() {
 		try (ConfigurableApplicationContext web = run("omnipaxos.work.run=false", Application.class)) {
 			DurableWork work = web.getBean(DurableWork.class);
@@ -294,7 +294,6 @@ class DurableWorkEndpointTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aConcurrencyOfZeroIsRefusedWithTheSettingThatRunsNothing() {
 		assertThatException().isThrownBy(() -> run("omnipaxos.work.concurrency=0", Application.class).close())
 			.withStackTraceContaining("omnipaxos.work.run=false");

@@ -7,6 +7,7 @@ import java.util.List;
 import io.omnipaxos.node.EntryCodec;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.JacksonEntryCodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.SpringBootTest;
@@ -18,8 +19,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** A node that no longer applies decided entries reports this, with the reason. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = { "omnipaxos.cluster.nodes=1",
-		"omnipaxos.server.pid=1", "spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid}" })
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+		properties = { "omnipaxos.cluster.nodes=1", "omnipaxos.server.pid=1",
+				"spring.datasource.url=jdbc:h2:file:./target/application-tests/${random.uuid}" })
+@Tag("full")
 class EndedSubscriptionTests {
 
 	private final KvClient client;

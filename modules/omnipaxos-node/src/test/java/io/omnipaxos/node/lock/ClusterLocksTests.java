@@ -70,6 +70,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aLockOfADeadNodeIsFreeWhenItsLeaseIsOver() {
 		start(NODE_LEASE);
 		ClusterLock held = answer(this.locks.get(2).lock("report"));
@@ -118,6 +119,7 @@ class ClusterLocksTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aLockEndsWithItsOwnLeaseAndCanBeExtended() {
 		start(LASTING_LEASE);
 		ClusterLock lock = answer(this.locks.get(0).tryLock("report", LEASE)).orElseThrow();

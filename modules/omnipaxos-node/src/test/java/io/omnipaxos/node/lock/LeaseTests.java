@@ -70,6 +70,7 @@ class LeaseTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aLockIsToldLostWhenTheLeaseIsOverThatItWasExtendedTo() {
 		try (LockCluster cluster = new LockCluster(LASTING_LEASE, Clock.SYSTEM, 0)) {
 			ClusterLock lock = answer(cluster.locks.get(0).lock("report"));

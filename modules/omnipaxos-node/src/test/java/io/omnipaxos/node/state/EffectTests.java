@@ -218,6 +218,7 @@ class EffectTests {
 	}
 
 	@Test
+	@Tag("full")
 	void commandsAreRefusedWhileAnEffectIsTooFarBehindAndNoEventIsDropped() {
 		this.cluster.state(1).effects().need("pay", Bought.class);
 		answer(this.cluster.state(1).submit(new Buy("book", OpenEvents.MAX)));
@@ -261,6 +262,7 @@ class EffectTests {
 
 	/** However many events there are before a node has applied the first. */
 	@Test
+	@Tag("full")
 	void anEffectMissesNothingOfANewStateThatBeginsWithManyEvents() {
 		this.cluster.state(1).effects().need("pay", Bought.class);
 		int count = Events.MAX / 2 + 1;

@@ -18,6 +18,7 @@ import io.omnipaxos.node.state.Rooms.Left;
 import io.omnipaxos.node.state.Rooms.RoomEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.state.StateCluster.answer;
@@ -110,6 +111,7 @@ class EventTests {
 	 * dropped.
 	 */
 	@Test
+	@Tag("full")
 	void oneThatIsTooFarBehindIsToldAndGoesOnFromACopy() {
 		answer(this.cluster.state(1).submit(new Book("red", "Ann")));
 		long flood = answer(this.cluster.state(1).submit(new Flood(Events.MAX)));

@@ -130,6 +130,7 @@ class GrowthTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aSnapshotWaitsForEntriesOfItsOwnSize() {
 		Replicated<Notes> notes = start(Notes.TYPE);
 		for (int i = 0; i < 10; i++) {

@@ -11,6 +11,7 @@ import java.util.UUID;
 import io.omnipaxos.node.state.StateEntry.Origin;
 import io.omnipaxos.node.state.StateEntry.Submission;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +27,7 @@ class LongAnswerTests {
 	private StateMachine<Count> machine = this.type.image().begin();
 
 	@Test
+	@Tag("full")
 	void answersAreDroppedForLaterOnesAndRequestsNever() {
 		Map<String, Command<Count, ?>> requests = new TreeMap<>();
 		for (int i = 10; i < 20; i++) {

@@ -44,6 +44,7 @@ class OwnStoreTests {
 
 	/** Like a database. */
 	@Test
+	@Tag("full")
 	void aStateThatHasOnlyOnePlaceCanBeTakenFromOthersWhileCommandsGoOn() {
 		// Each node has its own location, which no other node uses.
 		try (StateCluster<Place> cluster = new StateCluster<>(3, placed())) {

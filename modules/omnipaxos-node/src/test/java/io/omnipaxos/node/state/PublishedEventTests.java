@@ -28,6 +28,7 @@ class PublishedEventTests {
 	private static final StateType<Rooms> ROOMS = Rooms.TYPE;
 
 	@Test
+	@Tag("full")
 	void areBoundedInLengthAndThoseOfOneCommandStayTogether() {
 		Events events = new Events();
 		NamedType<Object> type = ROOMS.commands().events().named("booked");
@@ -64,6 +65,7 @@ class PublishedEventTests {
 
 	/** Otherwise, nodes would seem to differ after an upgrade. */
 	@Test
+	@Tag("full")
 	void areTheSameWhereAReleaseHasRoomForFewer() {
 		NamedType<Object> now = ROOMS.commands().events().named("left");
 		NamedType<Object> next = new NamedType<>("left", LeftWithReason.class);

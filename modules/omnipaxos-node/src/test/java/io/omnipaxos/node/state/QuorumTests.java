@@ -15,6 +15,7 @@ import io.omnipaxos.node.state.Inventory.Restock;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,6 +50,7 @@ class QuorumTests {
 
 	/** Health reads the same status, and must not invite requests that are refused. */
 	@Test
+	@Tag("full")
 	void aNodeThatReportsAQuorumDoesNotRefuseUntilItsNextTick() {
 		try (OmniPaxosNode first = builder(1, 2).tickInterval(Duration.ofMillis(100)).build();
 				OmniPaxosNode second = node(2, 2)) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Random;
 
 import io.omnipaxos.node.state.Requests.Request;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ class RequestsTests {
 	private final Map<String, Request> expected = new LinkedHashMap<>();
 
 	@Test
+	@Tag("full")
 	void requestsAreFoundUntilTheyAreRemoved() {
 		for (int i = 0; i < 50_000; i++) {
 			if (this.random.nextInt(5) < ((i % 20_000 < 10_000) ? 4 : 2) || this.expected.isEmpty()) {

@@ -211,6 +211,7 @@ class ScheduledCommandTests {
 	 * applied: commands of callers come next.
 	 */
 	@Test
+	@Tag("full")
 	void leaveRoomForCallers() {
 		this.cluster.stopTime();
 		Wait.end = new CountDownLatch(1);

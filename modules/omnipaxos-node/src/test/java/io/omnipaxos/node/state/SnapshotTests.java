@@ -15,6 +15,7 @@ import io.omnipaxos.node.state.Inventory.Reserve;
 import io.omnipaxos.node.state.Inventory.Restock;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,7 @@ class SnapshotTests {
 
 	/** However many request ids it contains. */
 	@Test
+	@Tag("full")
 	void commandsAreNotAppliedAgainForTheSnapshotOfASmallState() {
 		try (StateCluster<Tally> tally = new StateCluster<>(1, StateType.of(Tally.class, Count.class))) {
 			for (int i = 0; i < 10; i++) {
@@ -95,6 +97,7 @@ class SnapshotTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(longs = { 0, 1L << 40 })
+	@Tag("full")
 	void aNodeThatGetsASnapshotAnswersWhatItCovers(long sizeOfState) {
 		answer(this.cluster.state(1).submit(new Restock("book", STOCK)));
 		NodeId leader = Awaitility.await()

@@ -30,6 +30,7 @@ class StateHistoryTests {
 	private static final Duration WEEK = Duration.ofDays(7);
 
 	@Test
+	@Tag("full")
 	void theyStopGrowingBeforeTheRoomIsFull() {
 		try (StateCluster<Mails> cluster = new StateCluster<>(1, TYPE)) {
 			cluster.node(1).maxStateSize(6 << 20);

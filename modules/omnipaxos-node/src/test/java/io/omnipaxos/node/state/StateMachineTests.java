@@ -14,6 +14,7 @@ import io.omnipaxos.node.state.StateEntry.KeepAnswers;
 import io.omnipaxos.node.state.StateEntry.Origin;
 import io.omnipaxos.node.state.StateEntry.Submission;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class StateMachineTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4 })
+	@Tag("full")
 	void snapshotsMakeNoDifference(long seed) {
 		Random random = new Random(seed);
 		List<StateMachine<Inventory>> machines = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.node.EntrySamples;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The content of a state may change from release to release, as long as its snapshots can
  * be read.
  */
+@Tag("full")
 class StateSamplesTests {
 
 	@TempDir

@@ -1,6 +1,7 @@
 package io.omnipaxos.node.state;
 
 import io.omnipaxos.node.state.StateType.RefusedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,7 @@ class StateTypeTests {
 
 	/** Some of its constants have their own behaviour, in anonymous classes. */
 	@Test
+	@Tag("full")
 	void aCommandMayBeAnEnum() {
 		Switch state = CommandCheck.apply(StateType.of(Switch.class, Turn.class), Turn.ON, Turn.OTHER_WAY, Turn.ON);
 

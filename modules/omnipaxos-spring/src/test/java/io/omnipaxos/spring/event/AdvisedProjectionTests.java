@@ -16,6 +16,7 @@ import io.omnipaxos.spring.event.Seats.Rush;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class AdvisedProjectionTests {
 	}
 
 	@Test
+	@Tag("full")
 	void theCallsForOneCommandShareATransaction() {
 		try (ProjectingApplication application = start(Tickets.class)) {
 			Guard guard = application.bean(Outer.class).guard();

@@ -30,6 +30,7 @@ import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class PositionTests {
 	}
 
 	@Test
+	@Tag("full")
 	void continuesAfterItsCopyWhateverEventsOfOthersComeAndGo() {
 		try (ProjectingApplication application = start(this.storage)) {
 			book(application, "A1");

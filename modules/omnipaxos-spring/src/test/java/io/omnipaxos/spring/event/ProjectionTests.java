@@ -61,6 +61,7 @@ class ProjectionTests {
 
 	/** Events do not contain the previous content. */
 	@Test
+	@Tag("full")
 	void startsOverFromACopyOfTheStateWhenItIsNewOrTooFarBehind() {
 		try (ProjectingApplication application = start()) {
 			answer(application.seats().submit(new Book("A1", "Ann")));

@@ -7,6 +7,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.annotation.Bean;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class ProxiedBeanTests {
 
 	@Test
+	@Tag("full")
 	void eachIsFoundOnceBehindInterfacesScopesAndFactories() {
 		try (ProjectingApplication application = start(Behind.class)) {
 			application.seats().submit(new Book("A1", "Ann")).join();

@@ -4,6 +4,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -11,6 +12,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The same behind a data source that has another database for a tenant. */
+@Tag("full")
 class TenantTransactionsTests extends SpringTransactionsTests {
 
 	private static final ThreadLocal<String> tenant = new ThreadLocal<>();

@@ -15,6 +15,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.storage.internal.disk.Disk;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class LongRecordTests {
 	private Path directory;
 
 	@Test
+	@Tag("full")
 	void longAndShortWritesAreReadAgainInAnyOrder() {
 		Random random = new Random(11);
 		List<Entry> written = new ArrayList<>();

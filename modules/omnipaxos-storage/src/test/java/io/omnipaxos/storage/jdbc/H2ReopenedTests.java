@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import org.h2.api.ErrorCode;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class H2ReopenedTests {
 	private Path directory;
 
 	@Test
+	@Tag("full")
 	void thePoolFindsTheLastCommitWheneverItConnectsAnew() throws SQLException {
 		try (HikariDataSource pool = pool("sa")) {
 			H2Recovery.findLastCommits(pool);

@@ -14,6 +14,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.core.storage.StorageOp.SetDecided;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Settings that keep syncs short and files small. RocksDB writes them to its own files.
  */
+@Tag("full")
 class RocksDbLogFileTests {
 
 	private static final Payload MEBIBYTE = bytes(1 << 20, 1);

@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.test.storage.DurableStorageContractTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class RocksDbStorageTests extends DurableStorageContractTests {
 
 	@TempDir

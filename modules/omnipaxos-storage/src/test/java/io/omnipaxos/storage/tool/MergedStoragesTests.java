@@ -22,6 +22,7 @@ import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Storages of a cluster of three, written by hand. The log {@code 4:ab.c} has the ballot
  * 4, two decided entries, and one more. A {@code !} hands it over to the nodes 3 to 5.
  */
+@Tag("full")
 class MergedStoragesTests {
 
 	private final TypedTool tool = new TypedTool();

@@ -18,6 +18,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.storage.LoneNode;
 import io.omnipaxos.storage.Storages;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class NewClusterTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "FILE", "ROCKSDB" })
+	@Tag("full")
 	void aNodeGoesOnAloneWithAllThatItHas(Storages kind) {
 		String where = oneOfThree(kind);
 		String place = ((kind == Storages.FILE) ? "file:" : "rocksdb:") + where;

@@ -12,6 +12,7 @@ import io.omnipaxos.core.storage.StorageIdentityException;
 import io.omnipaxos.node.MemberChange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** Three nodes have run. Node 1 has missed the last order. */
+@Tag("full")
 class RecoveryTests {
 
 	private final TypedTool tool = new TypedTool();

@@ -30,6 +30,7 @@ import io.omnipaxos.storage.internal.backup.MachineDirectory;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -49,6 +50,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * The instances that share a directory have one log, as long as that exists.
  */
+@Tag("full")
 class DirectoryFormationTests {
 
 	private static final EntryType<String> WORDS = EntryType.of(String.class);

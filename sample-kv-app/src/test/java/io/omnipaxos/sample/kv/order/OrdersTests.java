@@ -21,6 +21,7 @@ import io.omnipaxos.work.TestSteps;
 import io.omnipaxos.work.WorkRunner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A shop with ten books. */
+@Tag("full")
 class OrdersTests {
 
 	private static final StateType<Inventory> TYPE = StateType.of(Inventory.class, Reserve.class, GiveBack.class);

@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 import io.omnipaxos.http.internal.founding.Gathering.Step;
 import io.omnipaxos.http.internal.founding.Gathering.Storage;
 import io.omnipaxos.http.internal.founding.Greeting.Member;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class GatheringTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 4", "4, 5", "5, 6" })
+	@Tag("full")
 	void thereIsOneClusterWithinTheBound(int founders, int mostAtOnce) {
 		assertThat(hasTwoClusters(LIVES, founders, mostAtOnce)).isFalse();
 	}

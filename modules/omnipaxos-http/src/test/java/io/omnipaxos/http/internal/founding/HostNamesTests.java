@@ -1,6 +1,7 @@
 package io.omnipaxos.http.internal.founding;
 
 import io.omnipaxos.core.model.NodeId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ class HostNamesTests {
 	}
 
 	@Test
+	@Tag("full")
 	void theLatestAreRemembered() {
 		for (int pid = 1; pid <= 2_000; pid++) {
 			this.names.learn(pid, "shop-" + pid, "http://10.0.0.1:8080");

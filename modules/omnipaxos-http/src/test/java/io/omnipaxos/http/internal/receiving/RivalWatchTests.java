@@ -15,6 +15,7 @@ import io.omnipaxos.http.internal.recognising.StreamOpening;
 import io.omnipaxos.node.wire.FrameFormat;
 import io.omnipaxos.node.wire.Repetitions;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -77,6 +78,7 @@ class RivalWatchTests {
 	}
 
 	@Test
+	@Tag("full")
 	void twoProcessesAreNoticed(CapturedOutput output) throws Exception {
 		try (TestNode node = new TestNode(1, TestNode.settings(), TestNode.freePorts(1, 2, 3))
 			.start(new RecordingHandler()); HandMadeStream open = stream(node, 100)) {

@@ -8,11 +8,13 @@ import java.util.List;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.TestAuthority;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+@Tag("full")
 class PeerCertificatesTests {
 
 	private static final NodeId TWO = new NodeId(2);

@@ -33,6 +33,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -143,6 +144,7 @@ class PeerRecognitionTests {
 	}
 
 	@Test
+	@Tag("full")
 	void bothSidesSayWhyTheyAreNotConnected() {
 		try (TestNode other = new TestNode(2, TestNode.settings(), this.ports).start(this.two)) {
 			patiently().untilAsserted(() -> assertThat(this.one.connected()).contains(TWO));

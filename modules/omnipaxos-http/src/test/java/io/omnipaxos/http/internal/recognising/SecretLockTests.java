@@ -22,6 +22,7 @@ import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * this node, that it knows the secret. Other clients get no information.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("full")
 class SecretLockTests {
 
 	private static final String SECRET = "the first secret of the cluster..";

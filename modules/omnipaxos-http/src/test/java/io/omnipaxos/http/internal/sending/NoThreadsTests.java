@@ -37,6 +37,7 @@ import org.apache.catalina.core.StandardContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.tomcat.TomcatWebServer;
@@ -81,6 +82,7 @@ class NoThreadsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aStreamThatNoThreadCanReadIsOverAndItsPeerIsTold() throws Exception {
 		URI uri = URI.create("http://127.0.0.1:%d%s".formatted(this.server.getPort(), TestNode.PATH));
 		for (int number = 1; number <= 8; number++) {

@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.log;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ class IndexWaitersTests {
 
 	/** Waiting for an index that never comes, and giving up, must not fill the memory. */
 	@Test
+	@Tag("full")
 	void thoseThatGaveUpAreForgotten() {
 		TestWaiter patient = add(Long.MAX_VALUE - 1);
 		for (int i = 0; i < 100_000; i++) {

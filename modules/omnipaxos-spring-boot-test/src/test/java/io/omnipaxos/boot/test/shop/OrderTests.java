@@ -11,11 +11,13 @@ import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.TestSteps;
 import io.omnipaxos.work.WorkStatus;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** As users test durable methods: with nodes, and without any. */
+@Tag("full")
 @OmniPaxosTest(nodes = 3)
 class OrderTests {
 

@@ -9,6 +9,7 @@ import io.omnipaxos.boot.test.OmniPaxosTest;
 import io.omnipaxos.boot.test.TestCluster;
 import io.omnipaxos.node.state.Replicated;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Like a user's test: an application on three nodes, with faults. */
+@Tag("full")
 @OmniPaxosTest(nodes = 3)
 class ShopTests {
 

@@ -39,6 +39,7 @@ import io.omnipaxos.work.internal.state.WorkerCommand.Leave;
 import io.omnipaxos.work.internal.state.WorkerCommand.Limit;
 import io.omnipaxos.work.internal.view.Reports;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,7 @@ class WorkTableTests {
 	private static final String METHOD = "orders.fulfil";
 
 	@Test
+	@Tag("full")
 	void commandsDoTheSameOnEveryNode() {
 		WorkTable table = CommandCheck.apply(WorkTable.TYPE, new Join("lock 0", Set.of(METHOD)),
 				new Start("a", METHOD, "1", Map.of("traceparent", "00-1")), new Start("b", METHOD, "2", null),
@@ -97,6 +99,7 @@ class WorkTableTests {
 	}
 
 	@Test
+	@Tag("full")
 	void aWorkIsForgottenAfterSevenDaysAndNotBecauseOfAClock() {
 		List<WorkCommand<?>> work = List.of(new Join("lock", Set.of(METHOD)), new Start("a", METHOD, "1", null),
 				new End("a", 1, false, State.DONE, "1"));
@@ -184,6 +187,7 @@ class WorkTableTests {
 	}
 
 	@Test
+	@Tag("full")
 	void soManyWorksBeginInEachSecondUntilTheLimitIsRemoved() {
 		List<Command<? super WorkTable, ?>> commands = new ArrayList<>(
 				List.of(new Limit(METHOD, 0, 2), new Join("lock", Set.of(METHOD))));
@@ -220,6 +224,7 @@ class WorkTableTests {
 
 	/** The state has forgotten its request id by then. */
 	@Test
+	@Tag("full")
 	void aMessageIsStoredOnceForAsLongAsItsWorkIsInProgress() {
 		WorkTable table = CommandCheck.apply(WorkTable.TYPE, new Start("a", METHOD, "1", null),
 				new Send("a", "scan", "1", "first"), new Send("a", "scan", "1", "second"),
@@ -229,6 +234,7 @@ class WorkTableTests {
 
 	/** After a restore, the parent makes its calls again, at other indexes. */
 	@Test
+	@Tag("full")
 	void aChildHasTheSameKeyInEveryHistoryOfItsParent() {
 		List<Command<? super WorkTable, ?>> backup = List.of(new Join("lock", Set.of(METHOD)),
 				new Start("a", METHOD, "1", null), new Start("b", METHOD, "1", null));

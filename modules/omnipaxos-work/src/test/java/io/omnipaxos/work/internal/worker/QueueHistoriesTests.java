@@ -23,6 +23,7 @@ import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
 import io.omnipaxos.work.internal.view.Reports;
 import io.omnipaxos.work.internal.worker.SimulatedWorkers.Call;
 import io.omnipaxos.work.internal.worker.SimulatedWorkers.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Seeded histories of queues. Workers join, freeze and leave, reports come late or twice,
  * jobs fail or are cancelled, and the format level rises in the middle of a backlog.
  */
+@Tag("full")
 class QueueHistoriesTests {
 
 	private static final int EVENTS = 60;

@@ -23,6 +23,7 @@ import io.omnipaxos.work.internal.state.WorkerCommand.RaiseLevel;
 import io.omnipaxos.work.internal.view.Reports;
 import io.omnipaxos.work.internal.worker.SimulatedWorkers.Call;
 import io.omnipaxos.work.internal.worker.SimulatedWorkers.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class ReadyQueuesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2000, 100", "60000, 3000", "3000, 3000" })
+	@Tag("full")
 	void twoBacklogsShareTheSlots(int slow, int quick) {
 		for (int job = 0; job < 500; job++) {
 			this.cluster.enqueue("long", slow / 2 + job * 37L % 100 * slow / 100);
@@ -176,6 +178,7 @@ class ReadyQueuesTests {
 	}
 
 	@Test
+	@Tag("full")
 	void commandsDoTheSameOnEveryNodeAndAfterASnapshot() {
 		WorkTable table = CommandCheck.apply(WorkTable.TYPE, new Limit("mail", 0, 2), new Start("a", "mail", "1", null),
 				new Join("lock", Set.of("mail")), new Start("b", "mail", "1", null), new Start("c", "mail", "1", null),
