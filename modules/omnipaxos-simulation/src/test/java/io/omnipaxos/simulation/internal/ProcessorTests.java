@@ -1,11 +1,14 @@
 package io.omnipaxos.simulation.internal;
 
+import java.io.FilterOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -13,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
@@ -23,6 +27,7 @@ import io.omnipaxos.simulation.internal.jvm.Installation;
 import io.omnipaxos.simulation.internal.jvm.Processor;
 import io.omnipaxos.simulation.internal.jvm.Surroundings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -61,6 +66,43 @@ class ProcessorTests {
 			over.set(true);
 			real.join();
 		}
+	}
+
+	@Test
+	@Tag("full")
+	void itMakesNoDifferenceHowLongTheRealWorldFlushes() throws InterruptedException {
+		Installation.ensure();
+		CountDownLatch flushing = new CountDownLatch(1);
+		PrintStream out = new PrintStream(new FilterOutputStream(OutputStream.nullOutputStream()) {
+
+			@Override
+			public void flush() {
+				flushing.countDown();
+				sleep(3);
+			}
+
+		});
+		List<Integer> alone = print(out);
+		Thread real = new Thread(out::flush);
+		real.start();
+		flushing.await();
+
+		assertThat(print(out)).isEqualTo(alone);
+		real.join();
+	}
+
+	@Test
+	@Tag("full")
+	void aSimulatedThreadMaySleepWithAMonitorOfTheJdk() {
+		Installation.ensure();
+		List<String> events = Collections.synchronizedList(new ArrayList<>(List.of("first")));
+		Processor processor = new Processor(1);
+		processor.current().start("holder", () -> events.forEach((event) -> sleep(2)));
+		processor.current().startIn(Duration.ofSeconds(1), "waiter", () -> events.add("second"));
+
+		processor.run(() -> false, HOUR);
+
+		assertThat(events).containsExactly("first", "second");
 	}
 
 	/** The JDK may keep remaining objects of a simulation permanently. */

@@ -1,5 +1,7 @@
 package io.omnipaxos.simulation.internal.jvm;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.MonitorInfo;
 import java.nio.file.FileSystem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,10 @@ public final class Processor extends Surroundings {
 	/** Simulated duration of a turn, so that busy waiting ends at some time. */
 	private static final long TURN_NANOS = 1_000;
 
-	/** Much longer than a real thread holds a monitor, even on a busy machine. */
+	/**
+	 * After so long, a monitor counts as held by a simulated thread, unless a real one is
+	 * seen with it.
+	 */
 	private static final long REAL_MONITOR_NANOS = 1_000_000_000;
 
 	private final SplittableRandom random;
@@ -198,13 +204,17 @@ public final class Processor extends Surroundings {
 	private boolean isLetGoOn(Thread thread, Turn turn) {
 		// The order matters, because the monitor may become free at any time.
 		boolean waits = VirtualThreads.isBlocked(thread) || VirtualThreads.isUnblocked(thread);
-		if (!waits || !isMonitorOfRealWorld(thread)) {
+		String waitsIn = waits ? realClassOf(thread) : null;
+		if (waitsIn == null) {
 			return false;
 		}
 		long end = System.nanoTime() + REAL_MONITOR_NANOS;
 		while (!VirtualThreads.isUnblocked(thread) || !VirtualThreads.isUnblockerIdle()) {
 			if (System.nanoTime() - end > 0) {
-				return false;
+				if (!isLockedByRealThread(waitsIn) && staysBlocked(thread)) {
+					return false;
+				}
+				end = System.nanoTime() + REAL_MONITOR_NANOS;
 			}
 			Thread.yield();
 		}
@@ -216,9 +226,33 @@ public final class Processor extends Surroundings {
 		return true;
 	}
 
-	private static boolean isMonitorOfRealWorld(Thread thread) {
-		StackTraceElement[] stack = thread.getStackTrace();
-		return stack.length > 0 && Redirection.isOfRealWorld(stack[0].getClassName().replace('.', '/'));
+	/** Returns the class in which a thread waits, if real threads use it, too. */
+	private static @Nullable String realClassOf(Thread thread) {
+		return Stream.of(thread.getStackTrace())
+			.findFirst()
+			.map(StackTraceElement::getClassName)
+			.filter((type) -> Redirection.isOfRealWorld(type.replace('.', '/')))
+			.orElse(null);
+	}
+
+	/**
+	 * A thread that flushes the output keeps its monitor for as long as nobody reads the
+	 * pipe.
+	 */
+	private static boolean isLockedByRealThread(String type) {
+		return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(true, false))
+			.flatMap((thread) -> Stream.of(thread.getLockedMonitors()))
+			.map(MonitorInfo::getLockedStackFrame)
+			.anyMatch((frame) -> frame != null && frame.getClassName().equals(type));
+	}
+
+	/**
+	 * Asks in the order in which the JDK hands over a free monitor, so as to miss no
+	 * step.
+	 */
+	private static boolean staysBlocked(Thread thread) {
+		return !VirtualThreads.isToBeUnblocked(thread) && VirtualThreads.isUnblockerIdle()
+				&& !VirtualThreads.isUnblocked(thread);
 	}
 
 	/**
