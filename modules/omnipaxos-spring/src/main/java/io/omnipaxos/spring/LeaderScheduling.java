@@ -1,12 +1,18 @@
 package io.omnipaxos.spring;
 
 import java.lang.reflect.Method;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.spring.internal.MethodAnnotations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -71,7 +77,10 @@ final class LeaderScheduling extends ScheduledAnnotationBeanPostProcessor {
 	}
 
 	/**
-	 * Replaces Spring's own bean post-processor for {@code @Scheduled}, if there is one.
+	 * Replaces Spring's own bean post-processor for {@code @Scheduled}, if there is one,
+	 * and if a method may take its lock. That has to be decided before any bean exists,
+	 * and the declared type of a bean may hide such a method. So it is enough that the
+	 * application may have locks.
 	 */
 	static final class Registrar implements BeanDefinitionRegistryPostProcessor {
 
@@ -79,12 +88,36 @@ final class LeaderScheduling extends ScheduledAnnotationBeanPostProcessor {
 
 		@Override
 		public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-			if (registry.containsBeanDefinition(PROCESSOR) && isSprings(registry.getBeanDefinition(PROCESSOR))) {
+			if (registry instanceof ConfigurableListableBeanFactory beans) {
+				replaceIfNeeded(beans);
+			}
+		}
+
+		static void replaceIfNeeded(ConfigurableListableBeanFactory beans) {
+			if (beans instanceof BeanDefinitionRegistry registry && registry.containsBeanDefinition(PROCESSOR)
+					&& !beans.containsSingleton(PROCESSOR) && isSprings(registry.getBeanDefinition(PROCESSOR))
+					&& isNeeded(beans)) {
 				registry.removeBeanDefinition(PROCESSOR);
 				RootBeanDefinition own = new RootBeanDefinition(LeaderScheduling.class);
 				own.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
 				registry.registerBeanDefinition(PROCESSOR, own);
 			}
+		}
+
+		private static boolean isNeeded(ListableBeanFactory beans) {
+			String[] locks = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ClusterLocks.class, true,
+					false);
+			return locks.length > 0 || Stream.of(beans.getBeanNamesForType(Object.class, true, false))
+				.map((name) -> beans.getType(BeanFactoryUtils.transformedBeanName(name), false))
+				.anyMatch(Registrar::mayNeed);
+		}
+
+		/**
+		 * An unknown type may hide the locks. A role counts even without locks, so that
+		 * the start fails for the right reason.
+		 */
+		private static boolean mayNeed(@Nullable Class<?> type) {
+			return type == null || type == Object.class || MethodAnnotations.contain(type, OnLeader.class);
 		}
 
 		private static boolean isSprings(BeanDefinition definition) {

@@ -4,6 +4,7 @@ import io.omnipaxos.node.lock.ClusterLocks;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -28,6 +29,13 @@ public class OnLeaderConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LeaderScheduling.Registrar omniPaxosSchedulingRegistrar() {
 		return new LeaderScheduling.Registrar();
+	}
+
+	/** Other post-processors may add the locks, as that of {@code @MockitoBean} does. */
+	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static BeanFactoryPostProcessor omniPaxosLateSchedulingRegistrar() {
+		return LeaderScheduling.Registrar::replaceIfNeeded;
 	}
 
 	@Bean
