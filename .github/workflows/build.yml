@@ -55,8 +55,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+      # The script installs MySQL with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       # Network namespaces, name servers and small disks need root.
-      - run: sudo --preserve-env=JAVA_HOME,PATH .ci/run ${{ matrix.tier }}
+      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run ${{ matrix.tier }}
       - if: failure()
         uses: actions/upload-artifact@v5
         with:

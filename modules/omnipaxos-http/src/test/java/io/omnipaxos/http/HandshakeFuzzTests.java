@@ -11,6 +11,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.fail;
  * reach a log. A failure message contains the seed, with which
  * {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
+@Tag("seeded")
 class HandshakeFuzzTests {
 
 	private static final int ROUNDS = Effort.times(400);

@@ -32,6 +32,7 @@ class SimulatedLivesTests {
 	}
 
 	@Test
+	@Tag("seeded")
 	void clustersOutliveWhateverHappens() {
 		Seeds.live(2, Bookings.lives()::live);
 	}

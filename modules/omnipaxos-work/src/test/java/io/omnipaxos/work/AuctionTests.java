@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** Seeded histories of an {@link Auction}. */
 @Tag("full")
+@Tag("seeded")
 class AuctionTests {
 
 	private static final int SEEDS = Effort.times(5);

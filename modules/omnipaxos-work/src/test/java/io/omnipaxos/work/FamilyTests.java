@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Seeded histories of a {@link Family}, in which two releases take turns. */
 @Tag("full")
+@Tag("seeded")
 class FamilyTests {
 
 	private static final int SEEDS = Effort.times(20);

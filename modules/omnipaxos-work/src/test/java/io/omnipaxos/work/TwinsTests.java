@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 /** Seeded histories of {@link Twins}. */
 @Tag("full")
+@Tag("seeded")
 class TwinsTests {
 
 	private static final int SEEDS = Effort.times(20);

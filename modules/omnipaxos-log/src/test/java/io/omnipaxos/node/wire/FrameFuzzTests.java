@@ -5,6 +5,7 @@ import java.util.SplittableRandom;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.test.internal.Effort;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.fail;
  * frames at random. A failure message contains the seed, with which
  * {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
+@Tag("seeded")
 class FrameFuzzTests {
 
 	private static final int ROUNDS = Effort.times(8_000);

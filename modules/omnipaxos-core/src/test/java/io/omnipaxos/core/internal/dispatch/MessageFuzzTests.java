@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.fail;
  * with which {@code -Domnipaxos.fuzz.seed} repeats the run.
  */
 @Tag("full")
+@Tag("seeded")
 class MessageFuzzTests {
 
 	private static final int ROUNDS = 500 * Integer.getInteger("effort", 1);

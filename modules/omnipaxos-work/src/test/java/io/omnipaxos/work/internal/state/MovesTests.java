@@ -4,6 +4,7 @@ import java.util.stream.LongStream;
 
 import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.work.internal.state.Moves.Rule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Seeded histories of {@link Moves}. */
+@Tag("seeded")
 class MovesTests {
 
 	private static final int SEEDS = Effort.times(12);

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * jobs fail or are cancelled, and the format level rises in the middle of a backlog.
  */
 @Tag("full")
+@Tag("seeded")
 class QueueHistoriesTests {
 
 	private static final int EVENTS = 60;
