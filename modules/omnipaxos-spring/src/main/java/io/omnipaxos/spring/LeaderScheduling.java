@@ -117,7 +117,13 @@ final class LeaderScheduling extends ScheduledAnnotationBeanPostProcessor {
 		 * the start fails for the right reason.
 		 */
 		private static boolean mayNeed(@Nullable Class<?> type) {
-			return type == null || type == Object.class || MethodAnnotations.contain(type, OnLeader.class);
+			try {
+				return type == null || type == Object.class || MethodAnnotations.contain(type, OnLeader.class);
+			}
+			catch (IllegalStateException ex) {
+				// The class lacks an optional library, so its methods are unknown.
+				return true;
+			}
 		}
 
 		private static boolean isSprings(BeanDefinition definition) {

@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -40,6 +43,7 @@ import org.springframework.integration.context.IntegrationContextUtils;
 import org.springframework.integration.metadata.MetadataStore;
 import org.springframework.integration.metadata.SimpleMetadataStore;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.scheduling.annotation.SchedulingConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -137,6 +141,29 @@ class OmniPaxosLockAutoConfigurationTests {
 
 	@Test
 	void aChildWithAClassThatCannotBeReadStarts(CapturedOutput output) throws ClassNotFoundException {
+		Class<?> unreadable = classWithoutItsLibrary();
+		this.contextRunner.run((parent) -> {
+			try (GenericApplicationContext child = new GenericApplicationContext(parent)) {
+				child.registerBean(unreadable, (bean) -> bean.setLazyInit(true));
+				child.refresh();
+			}
+			assertThat(output).contains("Can't tell whether the child context");
+		});
+	}
+
+	@Test
+	void anApplicationThatIsNoNodeMayRemoveAnUnreadableBean() throws ClassNotFoundException {
+		RootBeanDefinition optional = new RootBeanDefinition(classWithoutItsLibrary());
+		BeanFactoryPostProcessor remover = (beans) -> ((BeanDefinitionRegistry) beans).removeBeanDefinition("optional");
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(OmniPaxosLeaderAutoConfiguration.class))
+			.withUserConfiguration(SchedulingConfiguration.class)
+			.withInitializer(
+					(context) -> ((BeanDefinitionRegistry) context).registerBeanDefinition("optional", optional))
+			.withBean(BeanFactoryPostProcessor.class, () -> remover)
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	private Class<?> classWithoutItsLibrary() throws ClassNotFoundException {
 		ClassLoader withoutLocks = new OverridingClassLoader(getClass().getClassLoader()) {
 
 			@Override
@@ -148,14 +175,7 @@ class OmniPaxosLockAutoConfigurationTests {
 			}
 
 		};
-		Class<?> unreadable = withoutLocks.loadClass(Unused.class.getName());
-		this.contextRunner.run((parent) -> {
-			try (GenericApplicationContext child = new GenericApplicationContext(parent)) {
-				child.registerBean(unreadable, (bean) -> bean.setLazyInit(true));
-				child.refresh();
-			}
-			assertThat(output).contains("Can't tell whether the child context");
-		});
+		return withoutLocks.loadClass(Unused.class.getName());
 	}
 
 	/** Otherwise, its endpoints would start on every node. */
