@@ -74,6 +74,14 @@ class OwnApplicationIT {
 		}
 	}
 
+	@Test
+	void mavenShowsWhatBringsTheWorkflowsAlong() throws IOException {
+		FileSystemUtils.copyRecursively(STARTER, this.directory);
+		try (Terminal terminal = BuildTool.MAVEN.terminal(this.directory)) {
+			assertThat(terminal.type("mvn dependency:tree")).contains("- io.omnipaxos:omnipaxos-work:");
+		}
+	}
+
 	/**
 	 * The modules name a later version, and Gradle prefers the latest that any one names.
 	 */
