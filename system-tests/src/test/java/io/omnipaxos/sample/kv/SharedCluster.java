@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * takes longer than using it. Its links can be disturbed. It may contain data of earlier
  * tests, and ends after the last one.
  * <p>
- * Tests with the tag {@code faults} run alone and measure times, so they get a cluster
- * with the default timeouts.
+ * Tests with the tag {@code long} run alone and measure times, so they get a cluster with
+ * the default timeouts.
  */
 class SharedCluster implements ParameterResolver {
 
@@ -39,10 +39,11 @@ class SharedCluster implements ParameterResolver {
 	/** Restores links and nodes after the previous test. */
 	@Override
 	public SampleCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
-		boolean timed = context.getTags().contains("faults");
+		boolean timed = context.getTags().contains("long");
 		SampleCluster cluster = context.getStore(StoreScope.LAUNCHER_SESSION, NAMESPACE)
-			.computeIfAbsent(timed, (key) -> timed ? SampleCluster.cuttable("shared-faults")
-					: SampleCluster.cuttable("shared", PATIENT), SampleCluster.class);
+			.computeIfAbsent(timed,
+					(key) -> timed ? SampleCluster.cuttable("shared-timed") : SampleCluster.cuttable("shared", PATIENT),
+					SampleCluster.class);
 		cluster.links().heal();
 		cluster.start();
 		return cluster;
