@@ -143,7 +143,10 @@ class QueueHistoriesTests {
 
 	private void checkPlace(WorkTable table, String id, Work work, WorkCommand<?> command) {
 		boolean ready = work.worker != Work.NONE || table.isQueued(id, work);
-		Long before = ready ? this.places.put(id, work.place) : this.places.remove(id);
+		// A job that a new limit has put behind others of its key loses its place at the
+		// hand-out. One report may do that, end one of the others, and queue it again.
+		boolean keeps = ready && table.keyLimits.holders(id, work).isEmpty();
+		Long before = keeps ? this.places.put(id, work.place) : this.places.remove(id);
 		if (ready != (work.place != null) || (ready && before != null && !before.equals(work.place))) {
 			throw new AssertionError(
 					"%s has the place %s instead of %s after %s".formatted(id, work.place, before, command));
