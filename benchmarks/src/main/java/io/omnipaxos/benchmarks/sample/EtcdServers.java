@@ -18,7 +18,7 @@ final class EtcdServers implements AutoCloseable {
 
 	private static final int SIZE = 3;
 
-	private static final int CLIENT_PORT = 0;
+	private static final int CLIENT_PORT = 1;
 
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
