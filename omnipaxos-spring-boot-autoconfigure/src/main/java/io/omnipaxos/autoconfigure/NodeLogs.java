@@ -33,24 +33,31 @@ record NodeLogs(List<EntryType<?>> types) {
 
 	/**
 	 * Returns the configurations in which logs have started, by the names of the logs.
-	 * @throws InvalidConfigurationPropertyValueException if there is no such log
 	 */
 	Map<String, Integer> begunIn(Map<String, Integer> properties) {
-		Map<String, Integer> begunIn = new HashMap<>();
-		properties.forEach((key, configuration) -> {
-			String log = nameOf(key, configuration);
+		return byName("omnipaxos.cluster.begun-in.", properties);
+	}
+
+	/**
+	 * Returns the properties below a prefix by the exact names of their logs.
+	 * @throws InvalidConfigurationPropertyValueException if there is no such log
+	 */
+	<V> Map<String, V> byName(String prefix, Map<String, V> properties) {
+		Map<String, V> values = new HashMap<>();
+		properties.forEach((key, value) -> {
+			String log = nameOf(prefix, key, value);
 			if (log.equals(key)) {
-				begunIn.putIfAbsent(log, configuration);
+				values.putIfAbsent(log, value);
 			}
 			else {
 				// An environment variable has precedence.
-				begunIn.put(log, configuration);
+				values.put(log, value);
 			}
 		});
-		return begunIn;
+		return values;
 	}
 
-	private String nameOf(String key, int configuration) {
+	private String nameOf(String prefix, String key, Object value) {
 		List<String> own = this.types.stream().map(EntryType::name).toList();
 		List<String> names = Stream.concat(own.stream(), LATER.stream()).toList();
 		if (names.contains(key)) {
@@ -58,7 +65,7 @@ record NodeLogs(List<EntryType<?>> types) {
 		}
 		List<String> alike = names.stream().filter((name) -> plain(name).equals(plain(key))).toList();
 		if (alike.size() != 1) {
-			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.begun-in." + key, configuration,
+			throw new InvalidConfigurationPropertyValueException(prefix + key, value,
 					"must have the name of a log of this application, one of " + own);
 		}
 		return alike.get(0);

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.DeclaredRetentions;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
@@ -58,7 +60,8 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnNamedNode
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosListenerProperties.class,
-		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class })
+		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class,
+		RetainProperties.class })
 public final class OmniPaxosAutoConfiguration {
 
 	/**
@@ -126,7 +129,8 @@ public final class OmniPaxosAutoConfiguration {
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
 			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
-			ClusterMode mode, ClusterFormation formation) {
+			RetainProperties retain, ObjectProvider<DeclaredRetentions> declared, ClusterMode mode,
+			ClusterFormation formation) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
@@ -139,8 +143,10 @@ public final class OmniPaxosAutoConfiguration {
 			builder.refuseWithoutQuorum();
 		}
 		List<EntryType<?>> types = types(logs, states);
-		new NodeLogs(types).begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
+		NodeLogs named = new NodeLogs(types);
+		named.begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
 		types.forEach(builder::log);
+		retain.applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions());
 		Long snapshotEvery = properties.storage().snapshotEvery();
 		if (snapshotEvery != null) {
 			builder.snapshotEvery(snapshotEvery);

@@ -45,4 +45,12 @@ public @interface ReplicatedEntry {
 	@SuppressWarnings("rawtypes")
 	Class<? extends Snapshotter> snapshotter() default Snapshotter.class;
 
+	/**
+	 * Least number of its last entries that the log keeps. Older ones become a snapshot,
+	 * or <b>are deleted if there is no snapshotter.</b> The property
+	 * {@code omnipaxos.retain.NAME} overrides it. Zero means no retention.
+	 * @see io.omnipaxos.node.OmniPaxosNode.Builder#retain
+	 */
+	long retain() default 0;
+
 }

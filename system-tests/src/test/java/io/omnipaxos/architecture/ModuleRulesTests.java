@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,8 +103,8 @@ class ModuleRulesTests {
 							"io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring",
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.lock.internal",
-							"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.health.internal",
-							"io.omnipaxos.work.internal")));
+							"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.internal.inspect",
+							"io.omnipaxos.node.health.internal", "io.omnipaxos.work.internal")));
 
 	private static final String H2 = "io.omnipaxos.support.internal.h2";
 
@@ -293,14 +294,16 @@ class ModuleRulesTests {
 			.check(core());
 	}
 
+	/** A storage in memory draws its identity, unless its creator names one. */
 	@Test
 	void coreReadsNoClockAndHasNoChance() {
+		JavaClasses protocol = core().that(not(type(MemoryStorageFactory.class)));
 		noClasses()
 			.should(accessClassesThat(named("java.util", "Random", "SplittableRandom", "UUID", "Timer")
 				.or(named("java.security", "SecureRandom"))
 				.or(resideInAnyPackage("java.util.random..", "java.time.."))))
-			.check(core());
-		noClasses().should().callMethod(System.class, "currentTimeMillis").check(core());
+			.check(protocol);
+		noClasses().should().callMethod(System.class, "currentTimeMillis").check(protocol);
 		noClasses().should().callMethod(System.class, "nanoTime").check(core());
 		noClasses().should().callMethod(Math.class, "random").check(core());
 	}

@@ -17,16 +17,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @Tag("full")
-@SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10" })
+@SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10",
+		"spring.sql.init.schema-locations=classpath:key-value.sql" })
 class CompactionTests {
 
 	private final Map<String, KeyValue> latest = new HashMap<>();
 
 	@Test
-	void aNewListenerGetsTheLatestValuesFromASnapshot(@Autowired ReplicatedLog<KeyValue> log) {
+	void theTableIsCurrentAndANewListenerGetsTheLatestValuesFromASnapshot(@Autowired ReplicatedLog<KeyValue> log,
+			@Autowired Totals totals) {
 		log.append(new KeyValue("first", 1)).join();
 		for (int value = 1; value <= 30; value++) {
 			log.append(new KeyValue("counter", value)).join();
+			assertThat(totals.total()).isEqualTo(new Totals.Total(2, 1 + value));
 		}
 		await().until(() -> log.indexes().compacted() > 0);
 
@@ -41,7 +44,7 @@ class CompactionTests {
 			this.latest.put(decided.value().key(), decided.value());
 		}
 		else if (entry instanceof LogEntry.Snapshotted<KeyValue> snapshotted) {
-			KeyValueSnapshot snapshot = (KeyValueSnapshot) snapshotted.snapshot();
+			KeyValueSnapshot snapshot = snapshotted.snapshotAs(KeyValueSnapshot.class);
 			snapshot.values().forEach((key, value) -> this.latest.put(key, new KeyValue(key, value)));
 		}
 		else if (entry instanceof LogEntry.Trimmed) {

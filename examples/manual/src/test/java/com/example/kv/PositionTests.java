@@ -30,9 +30,9 @@ class PositionTests {
 	}
 
 	private static Subscription follow(ReplicatedLog<KeyValue> log, Export export) {
-		Subscription subscription = log.follow(export.position(), (entry) -> {
+		Subscription subscription = log.watch(export.position(), (entry, position) -> {
 			if (entry instanceof LogEntry.Decided<KeyValue> decided) {
-				export.save(decided.value(), decided.index() + 1);
+				export.save(decided.value(), position);
 			}
 		});
 		return subscription;
@@ -42,13 +42,13 @@ class PositionTests {
 
 		private final List<KeyValue> values = new CopyOnWriteArrayList<>();
 
-		private volatile long position;
+		private volatile String position = "";
 
-		long position() {
+		String position() {
 			return this.position;
 		}
 
-		void save(KeyValue value, long next) {
+		void save(KeyValue value, String next) {
 			this.values.add(value);
 			this.position = next;
 		}

@@ -38,6 +38,15 @@ public sealed interface LogEntry<T> {
 	 * @param <T> type of the entries
 	 */
 	record Snapshotted<T>(long base, long index, Object snapshot) implements LogEntry<T> {
+
+		/**
+		 * Returns the snapshot as the type that the log's snapshotter creates.
+		 * @throws ClassCastException if it has another type
+		 */
+		public <S> S snapshotAs(Class<S> type) {
+			return type.cast(this.snapshot);
+		}
+
 	}
 
 	/**

@@ -11,7 +11,7 @@ public final class FollowOptions {
 	 * If the listener throws an exception, its subscription ends. It is named after its
 	 * class.
 	 */
-	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false, false);
+	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false, Purpose.UNDECLARED);
 
 	private final @Nullable String name;
 
@@ -21,20 +21,20 @@ public final class FollowOptions {
 
 	private final boolean keepingEntries;
 
-	private final boolean inBackground;
+	private final Purpose purpose;
 
 	private FollowOptions(@Nullable String name, @Nullable Backoff pauses, int attempts, boolean keepingEntries,
-			boolean inBackground) {
+			Purpose purpose) {
 		this.name = name;
 		this.pauses = pauses;
 		this.attempts = attempts;
 		this.keepingEntries = keepingEntries;
-		this.inBackground = inBackground;
+		this.purpose = purpose;
 	}
 
 	/** Names the subscription, for health, metrics and log lines. */
 	public FollowOptions named(String other) {
-		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries, this.inBackground);
+		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries, this.purpose);
 	}
 
 	/**
@@ -59,7 +59,7 @@ public final class FollowOptions {
 			throw new IllegalArgumentException("Pauses must grow: from %s to %s".formatted(first, longest));
 		}
 		return new FollowOptions(this.name, new Backoff(first, longest), this.attempts, this.keepingEntries,
-				this.inBackground);
+				this.purpose);
 	}
 
 	/**
@@ -73,7 +73,7 @@ public final class FollowOptions {
 		if (most < 0) {
 			throw new IllegalArgumentException("There can't be %s attempts".formatted(most));
 		}
-		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries, this.inBackground);
+		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries, this.purpose);
 	}
 
 	/**
@@ -85,14 +85,14 @@ public final class FollowOptions {
 	 * node itself receives a snapshot from its peers because it was down for a long time.
 	 */
 	public FollowOptions keepingEntries() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, true, this.inBackground);
+		return new FollowOptions(this.name, this.pauses, this.attempts, true, this.purpose);
 	}
 
 	/**
 	 * Declares that the application does not rebuild its data with this listener, which
 	 * only forwards entries, for example. The health of the node then does not wait for
-	 * the listener after a start or at an unreadable entry, and operators may trim the
-	 * entries that it has processed.
+	 * the listener after a start or at an unreadable entry, and stays up if it fails.
+	 * Operators may trim the entries that it has processed.
 	 * <p>
 	 * Health never waits for a listener that is paused, has failed, waits for a retry, or
 	 * was added after the application was ready. It also stops waiting for one that has
@@ -100,14 +100,33 @@ public final class FollowOptions {
 	 * because that listener may be waiting for the node to become ready.
 	 */
 	public FollowOptions inBackground() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, true);
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, Purpose.BACKGROUND);
+	}
+
+	/**
+	 * Declares that the node answers its requests from what this listener builds. The
+	 * node is then down if the listener has failed, and while one of its calls or queries
+	 * hangs for more than three times the node's {@linkplain ManagedNode#tolerance()
+	 * tolerance}. This is the opposite of {@link #inBackground()}.
+	 * <p>
+	 * Without either option, a listener is the node's state if the application's start
+	 * lets it follow from index 0. The start is what the thread that has built the node
+	 * does until the application is ready.
+	 */
+	public FollowOptions asState() {
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, Purpose.STATE);
+	}
+
+	/** Returns whether the listener was declared {@linkplain #asState() as state}. */
+	public boolean isState() {
+		return this.purpose == Purpose.STATE;
 	}
 
 	/**
 	 * Returns whether the listener runs {@linkplain #inBackground() in the background}.
 	 */
 	public boolean isInBackground() {
-		return this.inBackground;
+		return this.purpose == Purpose.BACKGROUND;
 	}
 
 	/** Returns whether entries are kept for the listener. */
@@ -133,6 +152,12 @@ public final class FollowOptions {
 	/** Returns the longest pause. */
 	public Duration longestPause() {
 		return (this.pauses != null) ? this.pauses.longest() : Duration.ZERO;
+	}
+
+	private enum Purpose {
+
+		UNDECLARED, STATE, BACKGROUND
+
 	}
 
 }

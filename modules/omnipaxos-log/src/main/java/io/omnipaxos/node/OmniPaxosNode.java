@@ -239,6 +239,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 
 		private final Map<String, Integer> firstConfigurations = new HashMap<>();
 
+		private final Map<String, Long> retentions = new HashMap<>();
+
 		private final List<NodeListener> listeners = new ArrayList<>();
 
 		private String clusterName = "omnipaxos";
@@ -284,6 +286,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			copy.tickInterval = this.tickInterval;
 			copy.types.putAll(this.types);
 			copy.firstConfigurations.putAll(this.firstConfigurations);
+			copy.retentions.putAll(this.retentions);
 			copy.snapshotEvery = this.snapshotEvery;
 			copy.fixedVoters = this.fixedVoters;
 			copy.participants = this.participants;
@@ -439,6 +442,25 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		}
 
 		/**
+		 * Has a log keep at least its last entries, and compact the older ones
+		 * automatically. With a snapshotter, these become a snapshot. <b>Without one,
+		 * they are deleted,</b> and a listener that wants them receives a
+		 * {@link io.omnipaxos.core.LogEntry.Trimmed}. Either way, new nodes can join.
+		 * Releases without this method can't read a log whose entries have expired.
+		 * @param log name of a plain log. If there is none, {@link #build()} fails
+		 * @param entries least number of entries to keep
+		 * @throws IllegalArgumentException if the number is not positive
+		 */
+		public Builder retain(String log, long entries) {
+			if (entries < 1) {
+				throw new IllegalArgumentException(
+						"Log %s must retain at least one entry, not %s".formatted(log, entries));
+			}
+			this.retentions.put(log, entries);
+			return this;
+		}
+
+		/**
 		 * Sets the configuration in which a log has started. By default, this is the
 		 * first one. Required for a log that was added to the cluster after a
 		 * configuration had been ended. No node leads a log of an earlier configuration
@@ -459,6 +481,10 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		public OmniPaxosNode build() {
 			StorageFactory factory = Objects.requireNonNull(this.storage,
 					"A node needs a storage: pass one to the builder");
+			if (!this.types.keySet().containsAll(this.retentions.keySet())) {
+				throw new IllegalArgumentException("%s should retain entries, but the logs are %s"
+					.formatted(this.retentions.keySet(), this.types.keySet()));
+			}
 			List<DefaultReplicatedLog<?>> logs = new CopyOnWriteArrayList<>();
 			this.types.values().forEach((type) -> logs.add(logOf(type)));
 			return new OmniPaxosNode(this, factory, logs);
@@ -467,10 +493,12 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		private <T> DefaultReplicatedLog<T> logOf(EntryType<T> type) {
 			int first = this.firstConfigurations.getOrDefault(type.name(), 1);
 			OmniPaxosConfig timed = NodeTimeouts.applyTo(this.config, this.tickInterval);
-			return new DefaultReplicatedLog<>(this.clusterName, type,
+			DefaultReplicatedLog<T> log = new DefaultReplicatedLog<>(this.clusterName, type,
 					new OmniPaxosConfig(timed.cluster(), timed.server().withFirstConfigurationId(first)),
 					new EntryMapper<>(type)::map, this.refusingWithoutQuorum, this.participants,
 					(task) -> DaemonThread.of(task, "omnipaxos-follow"));
+			Optional.ofNullable(this.retentions.get(type.name())).ifPresent(log::retain);
+			return log;
 		}
 
 		private NodeRuntime runtimeOf(List<DefaultReplicatedLog<?>> logs, StorageFactory factory) {

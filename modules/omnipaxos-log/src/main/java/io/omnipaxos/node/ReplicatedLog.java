@@ -12,6 +12,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.Role;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A log that is the same on every node of the cluster. This is the view of one node.
@@ -153,6 +154,11 @@ public interface ReplicatedLog<T> {
 	 * If this node can't read an entry because a newer version of the application has
 	 * written it, the subscription waits for the upgrade. If the listener throws an
 	 * exception, the subscription ends.
+	 * <p>
+	 * A listener that the application's start lets follow from index 0 is
+	 * {@linkplain FollowOptions#asState() the node's state}. An index does not name its
+	 * log, so a listener that continues after a restart should
+	 * {@linkplain #watch(String, Watcher) watch from a position}.
 	 * @param from first index
 	 * @param listener listener
 	 * @return subscription, which has to be closed when it is no longer needed
@@ -172,8 +178,48 @@ public interface ReplicatedLog<T> {
 	}
 
 	/**
+	 * Passes the entries after a position to a watcher, as {@link #follow} does for an
+	 * index. May be called before the node is started.
+	 * <p>
+	 * If the position is not in the history of this log, the watcher receives nothing,
+	 * and the subscription and its futures fail with {@link UnknownPositionException}. So
+	 * {@code reached(0)} completes once the position is accepted. A node that has not
+	 * reached the position asks the others first.
+	 * <p>
+	 * A watch only has a thread while it has something to do. It runs
+	 * {@linkplain FollowOptions#inBackground() in the background}.
+	 * @param position text that a watcher of this log has received, on any node;
+	 * {@code null} or an empty text for the start of the log
+	 * @param watcher watcher
+	 * @return subscription, which has to be closed when it is no longer needed
+	 * @throws IllegalArgumentException if the text is no position
+	 */
+	default Subscription watch(@Nullable String position, Watcher<T> watcher) {
+		return watch(position, watcher, FollowOptions.DEFAULT);
+	}
+
+	/** Same as {@link #watch(String, Watcher)}, with options. */
+	default Subscription watch(@Nullable String position, Watcher<T> watcher, FollowOptions options) {
+		throw new UnsupportedOperationException("This log can't be watched");
+	}
+
+	/**
+	 * Returns the position from which a {@linkplain #watch(String, Watcher) watch} begins
+	 * at an index. Reads from the storage, in the caller's thread.
+	 * @param index index of the first entry wanted, such as the result of a
+	 * {@link #readBarrier()} for the entries from now on
+	 * @return position. If the entry at the index is compacted, nodes that still have it
+	 * refuse the position
+	 * @throws IllegalArgumentException if this node has not decided so many entries
+	 */
+	default String position(long index) {
+		throw new UnsupportedOperationException("This log can't be watched");
+	}
+
+	/**
 	 * Returns the status of each subscription on this node, including those that have
-	 * failed, until they are closed.
+	 * failed, until they are closed. Of the watches with one name, only the slowest is
+	 * included.
 	 */
 	default List<SubscriptionStatus> subscriptions() {
 		return List.of();
@@ -240,6 +286,9 @@ public interface ReplicatedLog<T> {
 	 * A node that is sending its previous snapshot to another one waits until that has
 	 * received it and the following entries, or has made no progress for three resend
 	 * timeouts. It does not wait for transfers that start after this call.
+	 * <p>
+	 * The entries that a log {@linkplain OmniPaxosNode.Builder#retain retains} are left
+	 * out of every snapshot.
 	 * @param localOnly whether only this node takes a snapshot
 	 * @return future that completes when this node has taken it; fails with
 	 * {@link io.omnipaxos.core.CompactionException}, with {@link ReplicaStoppedException}

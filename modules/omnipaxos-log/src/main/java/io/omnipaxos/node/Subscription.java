@@ -15,8 +15,8 @@ import java.util.function.Supplier;
  * stops or can't be started. Then futures fail with {@link SubscriptionEndedException} or
  * {@link ReplicaStoppedException}, and their queries were not run.
  * <p>
- * One thread runs the listener, the queries and the callbacks of their futures, so none
- * of them can wait for this subscription. On that thread, {@code join()} and
+ * One thread at a time runs the listener, the queries and the callbacks of their futures,
+ * so none of them can wait for this subscription. On that thread, {@code join()} and
  * {@code get()} throw {@link IllegalStateException} if the future is incomplete and has
  * no timeout. Chain futures with {@code thenCompose} instead.
  */
@@ -73,9 +73,20 @@ public interface Subscription extends AutoCloseable {
 	Optional<Throwable> failure();
 
 	/**
+	 * Completes once the subscription has ended, for example to end a stream to a client.
+	 * @return future that fails with the {@link #failure()}, if there is one
+	 */
+	default CompletableFuture<Void> ended() {
+		throw new UnsupportedOperationException("This subscription does not report its end");
+	}
+
+	/**
 	 * Ends the subscription. The listener receives nothing more. Waits for its current
 	 * call, but no longer than ten seconds, because the listener may be waiting for this
 	 * call, for example if it stops the process. The listener itself may call this, too.
+	 * <p>
+	 * A watch does not wait, because its watcher may be blocked by a client. Its last
+	 * call is over once it has {@link #ended()}.
 	 */
 	@Override
 	void close();

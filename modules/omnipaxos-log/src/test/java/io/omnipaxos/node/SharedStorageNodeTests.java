@@ -3,6 +3,7 @@ package io.omnipaxos.node;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -53,6 +55,10 @@ class SharedStorageNodeTests {
 
 	private static final EntryType<String> TEXTS = TextSnapshotter.type();
 
+	private static final EntryType<String> EVENTS = TestCluster.TEXTS.named("events");
+
+	private UnaryOperator<OmniPaxosNode.Builder> settings = UnaryOperator.identity();
+
 	private final MemoryDatabase database = new MemoryDatabase();
 
 	private final List<Server> servers = new ArrayList<>();
@@ -76,6 +82,23 @@ class SharedStorageNodeTests {
 		second.node.close();
 
 		assertThat(start().read()).containsExactly("a", "b");
+	}
+
+	@Test
+	void aNewInstanceGetsTheRetainedEntriesAndKnowsThePositionsOfOthers() {
+		this.settings = (builder) -> builder.log(EVENTS).retain(EVENTS.name(), 10);
+		ReplicatedLog<String> first = start().node.log(EVENTS);
+		first.appendAll(Collections.nCopies(50, "a")).join();
+		String ofEntry = first.position(40);
+		first.snapshot(false).join();
+		SharedStorage tables = this.servers.get(0).connect();
+		await().until(() -> tables.logs().get(EVENTS.name()).snapshot() != null);
+
+		ReplicatedLog<String> second = start().node.log(EVENTS);
+
+		assertThat(RecordingWatcher.of(second, "").entries).hasSize(11).startsWith(new LogEntry.Trimmed<>(40));
+		assertThat(RecordingWatcher.of(second, ofEntry).entries).hasSize(10);
+		assertThat(RecordingWatcher.of(second, first.position(40)).entries).hasSize(10);
 	}
 
 	@ParameterizedTest
@@ -384,7 +407,7 @@ class SharedStorageNodeTests {
 						ServerConfig.of(new NodeId(id)).withElectionTickTimeout(5)))
 				.log(TEXTS);
 			Stream.of(more).forEach(builder::log);
-			this.node = this.transport.configure(builder).build();
+			this.node = this.transport.configure(SharedStorageNodeTests.this.settings.apply(builder)).build();
 			this.log = this.node.log(TEXTS);
 		}
 

@@ -14,6 +14,7 @@ import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -25,6 +26,8 @@ import org.springframework.boot.health.contributor.Status;
  * failed and receives nothing more, or has been waiting at an entry for a while, but not
  * if it is only slow, an operator has paused it, or its log has not started yet. The logs
  * themselves are healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
+ * A listener that was added after the application was ready, such as for a browser, is
+ * left out once it has ended.
  *
  * @since 0.1.0
  */
@@ -46,7 +49,7 @@ public class ListenersHealthIndicator extends AbstractHealthIndicator {
 		Map<String, List<SubscriptionDescriptor>> logs = new TreeMap<>();
 		for (ReplicatedLog<?> log : this.node.logs()) {
 			List<SubscriptionDescriptor> descriptors = new ArrayList<>();
-			for (SubscriptionStatus status : log.subscriptions()) {
+			for (SubscriptionStatus status : PlainLogs.subscriptionsForHealth(log)) {
 				up &= isWell(status) || (status.condition() == Condition.WAITING && isNew(log));
 				descriptors.add(SubscriptionDescriptor.of(status));
 			}

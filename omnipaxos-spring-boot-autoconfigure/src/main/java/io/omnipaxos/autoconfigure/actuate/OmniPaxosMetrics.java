@@ -130,7 +130,8 @@ public class OmniPaxosMetrics implements MeterBinder {
 
 	private void bindSubscriptions(String name, MeterRegistry registry) {
 		this.node.whenFollowed((log, subscription) -> {
-			if (log.equals(name)) {
+			if (log.equals(name)
+					&& registry.find(SUBSCRIPTION_LAG).tags("log", log, "subscription", subscription).gauge() == null) {
 				bindSubscription(log, subscription, registry);
 			}
 		});

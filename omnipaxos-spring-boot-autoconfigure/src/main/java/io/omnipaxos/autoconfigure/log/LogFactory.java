@@ -1,8 +1,11 @@
 package io.omnipaxos.autoconfigure.log;
 
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
+import io.omnipaxos.autoconfigure.internal.DeclaredRetentions;
 import io.omnipaxos.node.EntryCodec;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.EntryType.SnapshotType;
@@ -19,11 +22,13 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
 
 /** Creates the beans that {@link LogRegistrar} has registered. */
-class LogFactory {
+class LogFactory implements DeclaredRetentions {
 
 	private static final String MAPPER = "omniPaxosJsonMapper";
 
 	private final AutowireCapableBeanFactory beans;
+
+	private final Map<String, Long> retentions = new ConcurrentHashMap<>();
 
 	LogFactory(AutowireCapableBeanFactory beans) {
 		this.beans = beans;
@@ -31,7 +36,13 @@ class LogFactory {
 
 	/** Creates the entry type of an annotated class. */
 	<T> EntryType<T> entryType(Class<T> type) {
+		this.retentions.put(nameOfLog(type), annotationOf(type).retain());
 		return new EntryType<>(nameOfLog(type), codec(type), snapshots(type, annotationOf(type).snapshotter()));
+	}
+
+	@Override
+	public Map<String, Long> retentions() {
+		return Map.copyOf(this.retentions);
 	}
 
 	/** Returns the name of the log of an annotated class. */

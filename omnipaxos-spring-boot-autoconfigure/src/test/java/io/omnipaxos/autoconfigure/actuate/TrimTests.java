@@ -60,14 +60,20 @@ class TrimTests {
 	}
 
 	@Test
-	void entriesAreKeptForAListenerThatStartsFromZeroEvenAfterItsEnd() {
+	void entriesAreKeptForAListenerThatStartsFromZeroUntilItIsClosed() {
 		ReplicatedLog<String> log = startWith(PLAIN);
-		Subscription store = log.follow(0, TrimTests::ignore, FollowOptions.DEFAULT.named("store"));
+		Subscription store = log.follow(0,
+				(entry) -> assertThat(entry).isNotEqualTo(new LogEntry.Decided<>(2, "fatal")),
+				FollowOptions.DEFAULT.named("store"));
 		assertThat(store.reached(2)).succeedsWithin(Patience.LIMIT);
 
 		assertRefused(log, "The listener store reads words from index 0");
-		store.close();
+		assertThat(log.append("fatal")).succeedsWithin(Patience.LIMIT);
+		assertThat(store.ended()).failsWithin(Patience.LIMIT);
 		assertRefused(log, "Give the log a snapshotter");
+
+		store.close();
+		await().until(() -> trim(log, 2).getStatus() == 200);
 	}
 
 	@Test

@@ -27,7 +27,7 @@ class KeyValues {
 		}
 		else if (entry instanceof LogEntry.Snapshotted<KeyValue> snapshotted) {
 			// The snapshot contains every key that was written.
-			((KeyValueSnapshot) snapshotted.snapshot()).values().forEach(this::set);
+			snapshotted.snapshotAs(KeyValueSnapshot.class).values().forEach(this::set);
 		}
 		else if (entry instanceof LogEntry.Trimmed<KeyValue> trimmed) {
 			throw new IllegalStateException("Entries below %s were trimmed".formatted(trimmed.index()));

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -54,6 +55,13 @@ class KvClient {
 
 	Answer putBody(String key, byte[] body) throws IOException {
 		return send("PUT", "kv/" + key, body);
+	}
+
+	/** Opens the stream of changes, which the caller closes. */
+	HttpResponse<Stream<String>> changes(String lastEventId) throws IOException, InterruptedException {
+		return this.http.send(request("GET", "changes", null).setHeader("Accept", "text/event-stream")
+			.header("Last-Event-ID", lastEventId)
+			.build(), HttpResponse.BodyHandlers.ofLines());
 	}
 
 	Answer delete(String key) throws IOException {

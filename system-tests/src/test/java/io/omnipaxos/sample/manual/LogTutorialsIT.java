@@ -27,7 +27,7 @@ class LogTutorialsIT {
 
 	/** The sentence before a block ends with the name of its file. */
 	private static final Pattern FILE = Pattern
-		.compile("(?ms)`([\\w/-]+\\.(?:java|xml|yml|toml))`:\n\n```\\w+\n(.*?)^```");
+		.compile("(?ms)`([\\w/-]+\\.(?:java|xml|yml|toml|sql|properties))`:\n\n```\\w+\n(.*?)^```");
 
 	private static final Pattern PROCESS = Pattern.compile("in process (\\d+)");
 
@@ -82,6 +82,37 @@ class LogTutorialsIT {
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
 	}
 
+	@Test
+	void theStoreGetsSqlWatchesAndRetentionAndIsRestored() throws IOException {
+		assumeThat(List.of(8081, 8082, 8083)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
+		Path directory = withFilesOf("docs/start/key-value.md", "service");
+		// Each build would run it.
+		Files.delete(directory.resolve("src/test/java/com/example/kv/StoreTests.java"));
+		try (Terminal terminal = terminal(directory)) {
+			extend(terminal, directory, "docs/log/sql.md");
+			assertThat(extend(terminal, directory, "docs/log/watch.md")).contains("\"value\":45")
+				.doesNotContain("\"value\":44");
+			assertThat(extend(terminal, directory, "docs/log/retention.md"))
+				.containsPattern("\\[\\{\"index\":[1-9]\\d*},")
+				.contains("{\"page\":\"page-401\"}");
+			terminal.stopAll();
+			for (Command command : Manual.typed(Reader.KEEPER, "docs/log/restore-h2.md")) {
+				if (command.text().startsWith("mv ")) {
+					terminal.stopAll();
+				}
+				type(terminal, command);
+			}
+			assertThat(terminal.type("curl http://127.0.0.1:8083/total")).contains("\"sum\":44");
+		}
+		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
+	}
+
+	private static String extend(Terminal terminal, Path directory, String page) throws IOException {
+		terminal.stopAll();
+		writeFilesOf(page, directory);
+		return follow(terminal, page);
+	}
+
 	private static void testOnThreeNodes(Terminal terminal, Path directory) throws IOException {
 		String page = "docs/log/testing.md";
 		writeFilesOf(page, directory);
@@ -132,6 +163,10 @@ class LogTutorialsIT {
 			terminal.stopAll();
 			commands.stream().map(Command::text).filter((text) -> text.contains(" OneNode ")).forEach(terminal::type);
 			awaitInOutputs(directory, "Decided[index=5,", 3);
+
+			writeFilesOf("docs/start/own-network.md", directory);
+			commandsAfterInstalling("docs/start/own-network.md").forEach((command) -> type(terminal, command));
+			awaitInOutputs(directory, "n3 has decided answer=42", 1);
 		}
 	}
 

@@ -15,14 +15,15 @@ enum Reader {
 	LEARNER("docs/start/tutorial\\.md", ""),
 
 	/** Builds an application on the log from one page: {@link LogTutorialsIT}. */
-	BUILDER("docs/start/(key-value|without-spring)\\.md", ""),
+	BUILDER("docs/start/(key-value|without-spring|own-network)\\.md", ""),
 
 	/** Continues with the key-value store of the tutorial: {@link LogTutorialsIT}. */
-	KEEPER("docs/log/(compaction|testing|members|lost-disk)\\.md",
-			"mvn |kill |rm |java -jar target/|curl .*127.0.0.1:808[1-4]/"),
+	KEEPER("docs/log/(compaction|testing|members|lost-disk|sql|watch|retention|restore-h2)\\.md",
+			"mvn |kill |rm |mv |java -jar target/|curl .*127.0.0.1:808[1-4]/"),
 
 	/** Has the project before the first build: {@link FreshCloneIT}. */
-	DEVELOPER("(?!docs/start/(tutorial|key-value|without-spring)\\.md|docs/log/(compaction|testing))",
+	DEVELOPER(
+			"(?!docs/start/(tutorial|key-value|without-spring|own-network)\\.md|docs/log/(compaction|testing|sql|watch|retention))",
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */

@@ -3,6 +3,7 @@ package io.omnipaxos.core.storage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,15 @@ public final class MemoryStorageFactory implements StorageFactory {
 	private final Map<Integer, PeerStorageIds> peers = new ConcurrentHashMap<>();
 
 	private volatile Map<String, Integer> knownLogs = Map.of();
+
+	/**
+	 * Creates a factory with empty storages, a new identity, and a limit of
+	 * {@link #defaultMaxBytes()}. A simulation that has to be repeatable needs another
+	 * constructor.
+	 */
+	public MemoryStorageFactory() {
+		this(UUID.randomUUID().toString(), System.currentTimeMillis());
+	}
 
 	/**
 	 * Creates a factory with empty storages and a limit of {@link #defaultMaxBytes()}.

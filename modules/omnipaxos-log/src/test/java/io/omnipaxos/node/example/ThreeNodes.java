@@ -1,7 +1,6 @@
 package io.omnipaxos.node.example;
 
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.LongStream;
 
 import io.omnipaxos.core.ServerConfig;
@@ -26,7 +25,7 @@ public final class ThreeNodes {
 			ClusterConfig cluster = ClusterConfig.of(1, 1, 2, 3);
 			ServerConfig server = ServerConfig.of(new NodeId(pid));
 			return OmniPaxosNode.builder(new OmniPaxosConfig(cluster, server))
-				.storage(new MemoryStorageFactory(UUID.randomUUID().toString(), System.currentTimeMillis()))
+				.storage(new MemoryStorageFactory())
 				.transport(network.transport())
 				.log(type)
 				.build();

@@ -95,7 +95,7 @@ public enum HealthCode {
 	/** A replicated state is rebuilt after an error. */
 	STATE_RECOVERING(Status.DOWN, "%s"),
 
-	/** A replicated state needs an operator. */
+	/** A replicated state, or a listener that is the node's state, needs an operator. */
 	STATE_FAILED(Status.DOWN, "%s"),
 
 	/** A replicated state or a listener waits at an entry of a newer version. */

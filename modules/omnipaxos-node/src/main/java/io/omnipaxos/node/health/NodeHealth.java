@@ -79,10 +79,17 @@ public final class NodeHealth {
 
 	/**
 	 * Also waits for the replay of the listeners that were added after the first check.
-	 * Call it once, when the application has finished its start.
+	 * Call it once, when the application has finished its start. Later listeners are not
+	 * {@linkplain io.omnipaxos.node.FollowOptions#asState() the node's state} unless they
+	 * say so.
 	 */
 	public void includeNewListeners() {
 		this.replays.values().forEach(ReplayCheck::includeNewListeners);
+		for (ReplicatedLog<?> log : this.node.logs()) {
+			if (log instanceof DefaultReplicatedLog<?> own) {
+				own.followers().applicationReady();
+			}
+		}
 	}
 
 	/** Returns how often {@link #check()} is to be called: once per heartbeat round. */

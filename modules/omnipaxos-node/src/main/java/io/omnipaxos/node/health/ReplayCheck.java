@@ -31,6 +31,11 @@ final class ReplayCheck {
 	/** A listener takes a whole snapshot in one call, which is therefore long. */
 	private static final int TOLERANCES_FOR_SNAPSHOT = 10;
 
+	/** A shorter call of the node's state may only be slow. */
+	private static final int TOLERANCES_FOR_CALL = 3;
+
+	private static final String EXEMPTION = "If requests don't depend on it, let it follow with FollowOptions.inBackground()";
+
 	private static final long UNKNOWN = -1;
 
 	private final Duration tolerance;
@@ -52,9 +57,13 @@ final class ReplayCheck {
 	 */
 	private boolean replayed;
 
+	/** When the log was last found unhealthy, or its listeners awaited. */
+	private long awaitedAt;
+
 	ReplayCheck(Duration tolerance, LongSupplier clock) {
 		this.tolerance = tolerance;
 		this.clock = clock;
+		this.awaitedAt = clock.getAsLong();
 	}
 
 	/** The goal and the end of the wait stay as they are. */
@@ -81,6 +90,9 @@ final class ReplayCheck {
 	/** Returns the problem of a plain log's listeners or snapshots, or {@code null}. */
 	synchronized @Nullable HealthReason reason(DefaultReplicatedLog<?> log, boolean logHealthy) {
 		updateGoal(log, logHealthy);
+		if (!this.replayed || !logHealthy) {
+			this.awaitedAt = this.clock.getAsLong();
+		}
 		List<? extends LogSubscription<?>> listeners = log.followers().inForeground();
 		for (LogSubscription<?> listener : listeners) {
 			// Until the first replay has ended, the node has no callers to keep.
@@ -89,17 +101,36 @@ final class ReplayCheck {
 				return HealthCode.UPGRADE_NEEDED.with("A listener waits, because " + unreadable);
 			}
 		}
+		for (SubscriptionStatus state : log.followers().ofState()) {
+			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
+				return HealthCode.STATE_FAILED
+					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
+					.and(EXEMPTION);
+			}
+		}
 		if (!this.replayed && this.goal != UNKNOWN) {
 			SubscriptionStatus slowest = slowest(listeners, log.indexes().compacted());
 			if (slowest != null && this.clock.getAsLong() - this.goalSetAt < LONGEST_WAIT_FOR_LISTENERS.toNanos()) {
 				return HealthCode.CATCHING_UP.with()
 					.and("The listener %s has replayed %s of %s entries".formatted(slowest.name(), slowest.position(),
-							this.goal));
+							this.goal))
+					.and(EXEMPTION);
 			}
 			this.replayed = true;
 		}
 		String snapshots = log.snapshotProblem();
 		return (snapshots != null) ? HealthCode.SNAPSHOT_FAILED.with(snapshots) : null;
+	}
+
+	/**
+	 * Only the time in which the node was up counts, because the call may wait for that.
+	 */
+	private boolean hangs(SubscriptionStatus state) {
+		Duration limit = this.tolerance.multipliedBy(TOLERANCES_FOR_CALL);
+		Instant since = state.since();
+		return state.condition() != SubscriptionStatus.Condition.PAUSED && since != null
+				&& since.plus(limit).isBefore(Instant.now())
+				&& this.clock.getAsLong() - this.awaitedAt > limit.toNanos();
 	}
 
 	private @Nullable SubscriptionStatus slowest(List<? extends LogSubscription<?>> listeners, long compacted) {

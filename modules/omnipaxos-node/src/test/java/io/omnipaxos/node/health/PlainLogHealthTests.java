@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
+import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -22,11 +23,14 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,12 +121,77 @@ class PlainLogHealthTests {
 		this.log.follow(0, this.slowListener, FollowOptions.DEFAULT.inBackground().named("mails"));
 		this.log.follow(0, this.slowListener, FollowOptions.DEFAULT.named("paused"));
 		this.log.pause("paused");
-		this.log.follow(0, throwing);
+		this.log.follow(1, throwing);
 		this.log.follow(0, throwing, FollowOptions.DEFAULT.retrying());
 
 		awaitUp();
 
 		assertThat(this.log.subscriptions()).hasSize(4).allMatch((status) -> status.behind() > 0);
+	}
+
+	@Test
+	void aNodeIsDownWhileItsStateHasFailedHoweverManyClientsFailAfterIt() {
+		Subscription store = this.log.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.named("store"));
+		assertThat(store.ended()).failsWithin(Patience.LIMIT);
+		this.health.includeNewListeners();
+		for (int client = 0; client < 101; client++) {
+			assertThat(this.log.follow(ENTRIES - 1, PlainLogHealthTests::fail).ended()).failsWithin(Patience.LIMIT);
+		}
+		awaitReason(HealthCode.STATE_FAILED, "The listener store is the state of this node");
+
+		store.close();
+		awaitUp();
+	}
+
+	@Test
+	void aListenerOfAnotherThreadOrOfALaterTimeIsOnlyStateIfItSaysSo() {
+		assertThat(CompletableFuture.supplyAsync(() -> this.log.follow(0, PlainLogHealthTests::fail), DaemonThread::run)
+			.thenCompose(Subscription::ended)).failsWithin(Patience.LIMIT);
+		this.health.includeNewListeners();
+		assertThat(this.log.follow(0, PlainLogHealthTests::fail).ended()).failsWithin(Patience.LIMIT);
+		awaitUp();
+
+		this.log.follow(5, PlainLogHealthTests::fail, FollowOptions.DEFAULT.asState());
+		awaitReason(HealthCode.STATE_FAILED, "a bug");
+	}
+
+	@Test
+	@Tag("full")
+	void aNodeIsDownWhileAQueryOfItsStateHangs() {
+		this.slow.set(false);
+		Subscription store = this.log.follow(0, this.slowListener);
+		awaitUp();
+		CompletableFuture<Boolean> query = store.read(this.released::join);
+		awaitReason(HealthCode.STATE_FAILED, "has not returned");
+
+		this.released.complete(true);
+		assertThat(query).succeedsWithin(Patience.LIMIT);
+		awaitUp();
+	}
+
+	@Test
+	void aLateListenerThatHasFailedIsOnlyReportedIfItGetsQueries() {
+		this.health.includeNewListeners();
+		Subscription late = this.log.follow(0, PlainLogHealthTests::fail);
+		assertThat(late.ended()).failsWithin(Patience.LIMIT);
+		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
+
+		assertThat(late.read(() -> 1)).failsWithin(Patience.LIMIT);
+		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(1);
+	}
+
+	@Test
+	@Tag("full")
+	void aNodeIsDownWhileQueriesWaitForTheRetriesOfItsState() {
+		CompletableFuture<Integer> query = this.log
+			.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.retrying())
+			.read(() -> 1);
+		awaitReason(HealthCode.STATE_FAILED, "a bug");
+		assertThat(query).isNotDone();
+	}
+
+	private static void fail(LogEntry<String> entry) {
+		throw new IllegalStateException("a bug at " + entry);
 	}
 
 	@Test

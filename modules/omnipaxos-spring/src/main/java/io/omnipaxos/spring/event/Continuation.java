@@ -87,6 +87,12 @@ record Continuation(Source source, String identity, long length, long restored) 
 		return "INSERT INTO omnipaxos_projection (name, next_index) VALUES (%s, 0)".formatted(quoted(key));
 	}
 
+	/** Returns the same statement, for a projection that may have a row. */
+	static String resetting(Position found) {
+		return found.isNew() ? asNew(found.key()) : "UPDATE omnipaxos_projection SET next_index = 0%s WHERE %s"
+			.formatted((found.history() != null) ? ", history = NULL" : "", unchanged(found));
+	}
+
 	/** Returns the statement that has a projection empty the tables of another log. */
 	static String startingOver(Position found) {
 		return "UPDATE omnipaxos_projection SET next_index = %s%s WHERE %s".formatted(Position.STARTING_OVER,

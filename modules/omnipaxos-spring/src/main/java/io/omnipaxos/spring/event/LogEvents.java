@@ -117,6 +117,11 @@ final class LogEvents<T> implements LogListener<T>, Source {
 	}
 
 	@Override
+	public Standby standby() {
+		return this.projector.standby();
+	}
+
+	@Override
 	public LogPlace place(long index) {
 		Source.answer(this.log.awaitDecided(index));
 		return this.log.place(index);

@@ -1,17 +1,22 @@
 package io.omnipaxos.spring.event;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.BeanClasses;
@@ -38,11 +43,14 @@ public final class Projections implements SmartLifecycle {
 
 	private static final int MAX_NAME = 100;
 
+	/** Outlasts the election of a leader. */
+	private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
 	private final ConfigurableListableBeanFactory beans;
 
 	private final EventSources sources;
 
-	private final List<Subscription> subscriptions = new ArrayList<>();
+	private final Map<String, ConsistentReads> projections = new ConcurrentHashMap<>();
 
 	private @Nullable EmptyStartGuard guard;
 
@@ -136,8 +144,7 @@ public final class Projections implements SmartLifecycle {
 		if (source instanceof Replicated<?> state) {
 			this.sources.classOf(name).ifPresent(methods::checkStartOver);
 			StateEvents events = new StateEvents(state, settings, methods, positions, this.guard);
-			this.subscriptions.add(state.followEvents(Set.copyOf(types), -1, events, options));
-			return events;
+			return add(settings, events, state.followEvents(Set.copyOf(types), -1, events, options), positions);
 		}
 		ReplicatedLog<?> log = (ReplicatedLog<?>) source;
 		this.sources.snapshotsOf(log).ifPresent(methods::checkStartOver);
@@ -147,8 +154,45 @@ public final class Projections implements SmartLifecycle {
 	private <T> Source follow(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
 			FollowOptions options) {
 		LogEvents<T> entries = new LogEvents<>(log, settings, methods, positions, this.guard);
-		this.subscriptions.add(log.follow(0, entries, options));
-		return entries;
+		return add(settings, entries, log.follow(0, entries, options), positions);
+	}
+
+	private Source add(Projection settings, Source source, Subscription subscription, Positions positions) {
+		this.projections.put(settings.name(), new ConsistentReads(settings.name(), source, subscription, positions));
+		return source;
+	}
+
+	/**
+	 * {@linkplain #catchUp(String, Duration) Waits for a projection}, at most five
+	 * seconds.
+	 */
+	public void catchUp(String projection) {
+		catchUp(projection, DEFAULT_TIMEOUT);
+	}
+
+	/**
+	 * Waits until the tables of a projection have every write that any node has confirmed
+	 * before this call. A query in a transaction that begins afterwards is linearizable.
+	 * Blocks the caller, and may be called by any number of threads.
+	 * @param projection {@linkplain Projection#name() name} of the projection
+	 * @param timeout longest wait
+	 * @throws NoQuorumException if this node does not reach a majority in time
+	 * @throws SubscriptionEndedException if the projection is not running, or does not
+	 * catch up in time. The message has the reason
+	 * @throws IllegalStateException if the caller is in a transaction of the projection's
+	 * database, holds a connection through an open entity manager, or is interrupted
+	 * @throws IllegalArgumentException if there is no such projection
+	 */
+	public void catchUp(String projection, Duration timeout) {
+		if (!this.running) {
+			throw new SubscriptionEndedException("Projections don't run while the application starts or stops", null);
+		}
+		ConsistentReads reads = this.projections.get(projection);
+		if (reads == null) {
+			throw new IllegalArgumentException("There is no projection '%s' among %s".formatted(projection,
+					new TreeSet<>(this.projections.keySet())));
+		}
+		reads.catchUp(timeout);
 	}
 
 	@Override
@@ -156,8 +200,7 @@ public final class Projections implements SmartLifecycle {
 		if (this.guard != null) {
 			this.guard.stop();
 		}
-		this.subscriptions.forEach(Subscription::close);
-		this.subscriptions.clear();
+		this.projections.values().forEach((projection) -> projection.subscription().close());
 		this.running = false;
 	}
 

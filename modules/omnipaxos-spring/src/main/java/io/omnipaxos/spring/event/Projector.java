@@ -3,6 +3,7 @@ package io.omnipaxos.spring.event;
 import java.util.List;
 
 import io.omnipaxos.node.AttemptsExhaustedException;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -75,6 +76,10 @@ final class Projector {
 		this.standby = new Standby(() -> source.log().indexes().decided());
 	}
 
+	Standby standby() {
+		return this.standby;
+	}
+
 	/**
 	 * Returns where to continue.
 	 * @param next index of the next event, negative at first
@@ -95,7 +100,9 @@ final class Projector {
 	 * @return index of the next event to process
 	 */
 	long missed(long first) {
-		if (this.position != null && takesAllKept(this.position)) {
+		if (this.position != null && takesAllKept(this.position) && !needsAll(this.position)) {
+			logger.warn("The projection {} begins at index {}, so its tables lack the earlier events. A method with"
+					+ " @StartOver would fill them", this.settings.name(), first);
 			return first;
 		}
 		this.position = null;
@@ -103,13 +110,18 @@ final class Projector {
 	}
 
 	private boolean takesAllKept(Position found) {
-		return found.isNew() || (found.isReset() && !this.methods.canStartOver());
+		return found.isNew() || (found.isReset() && (!this.methods.canStartOver() || this.source.hasRetention()));
+	}
+
+	/** Otherwise, a node that joins would silently have other tables than its peers. */
+	private boolean needsAll(Position found) {
+		return found.isNew() && this.source.hasRetention();
 	}
 
 	private Position begin() {
 		Position found = this.positions.read(this.owner);
 		if (takesAllKept(found)) {
-			return this.source.isComplete() ? found : startOver(found, null);
+			return this.source.isComplete() ? found : startOver(found, needsAll(found) ? MISSED : null);
 		}
 		if (this.check != null) {
 			this.check.refuseIfForeign(found);
@@ -210,8 +222,9 @@ final class Projector {
 			return found;
 		}
 		if (copy == null) {
-			throw new PositionUnavailableException("The projection %s can't continue from index %s: %s. %s"
-				.formatted(this.settings.name(), found.next(), obstacle, adviceWithoutCopy(found, obstacle)), null);
+			throw new PositionUnavailableException("The projection %s can't continue from index %s: %s. %s".formatted(
+					this.settings.name(), found.isNew() ? Long.valueOf(0) : found.next(), obstacle,
+					adviceWithoutCopy(found, obstacle)), null);
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
@@ -229,6 +242,12 @@ final class Projector {
 	}
 
 	private String adviceWithoutCopy(Position found, @Nullable String obstacle) {
+		if (MISSED.equals(obstacle) && this.source.hasRetention()) {
+			String way = PlainLogs.expires(this.source.log()) ? "They have expired"
+					: "A method with @StartOver would fill the tables from the snapshot";
+			return "%s. To continue without them, stop the node if its database is embedded, and run: %s".formatted(way,
+					Continuation.resetting(found));
+		}
 		String advice = MISSED.equals(obstacle)
 				? "delete its row to continue with the events that are left: " + Continuation.forgettingOnce(found)
 				: Continuation.of(this.source).from(found, false, found.key());

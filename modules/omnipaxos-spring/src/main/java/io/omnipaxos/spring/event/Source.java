@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,17 @@ interface Source {
 
 	/** Returns the log to which the positions refer. */
 	ReplicatedLog<?> log();
+
+	/** Returns what leaves the projection to another instance. */
+	Standby standby();
+
+	/**
+	 * Returns whether the log drops old entries by itself, so that none may be skipped
+	 * unasked.
+	 */
+	default boolean hasRetention() {
+		return PlainLogs.hasRetention(log());
+	}
 
 	/** Returns the names of the cluster and the log, as a position has them. */
 	default String owner() {

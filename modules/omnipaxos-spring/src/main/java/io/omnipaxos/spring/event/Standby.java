@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.event;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -25,12 +26,20 @@ final class Standby {
 	/** The other instance has had its time for the events before this index. */
 	private long lateBefore;
 
+	/** Callers on this instance wait for the events before this index. */
+	private final AtomicLong awaitedBefore = new AtomicLong();
+
 	/**
 	 * Creates the standby of an instance that runs the projection.
 	 * @param length returns the length of the log
 	 */
 	Standby(LongSupplier length) {
 		this.length = length;
+	}
+
+	/** Ends the waits for the events before an index. For any thread. */
+	void hurryUntil(long index) {
+		this.awaitedBefore.accumulateAndGet(index, Math::max);
 	}
 
 	/** Records whether another instance has moved the position before this one could. */
@@ -50,7 +59,7 @@ final class Standby {
 		this.lateBefore = Math.max(index + 1, this.length.getAsLong());
 		long end = System.nanoTime() + PATIENCE_NANOS;
 		while (end - System.nanoTime() > 0 && this.length.getAsLong() - index < MAX_ENTRIES
-				&& !Thread.currentThread().isInterrupted()) {
+				&& index >= this.awaitedBefore.get() && !Thread.currentThread().isInterrupted()) {
 			LockSupport.parkNanos(LOOK_NANOS);
 		}
 		return true;

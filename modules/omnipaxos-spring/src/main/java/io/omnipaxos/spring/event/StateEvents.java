@@ -52,6 +52,11 @@ final class StateEvents implements EventsListener<Object>, Source {
 	}
 
 	@Override
+	public Standby standby() {
+		return this.projector.standby();
+	}
+
+	@Override
 	public LogPlace place(long index) {
 		LogPlace place = Source.answer(this.state.place(this.types, index));
 		// Otherwise, there may have been an event that is no longer kept.

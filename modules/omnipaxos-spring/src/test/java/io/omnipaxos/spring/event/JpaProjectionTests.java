@@ -6,8 +6,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.MemoryStorageFactory;
+import io.omnipaxos.spring.event.ProjectingApplication.Order;
+import io.omnipaxos.spring.event.RetainedProjectionTests.Rows;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
+import io.omnipaxos.test.internal.Patience;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -17,13 +20,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Hibernate writes the changes at the end of the transaction, and may fail then. */
 @Tag("full")
@@ -43,6 +49,26 @@ class JpaProjectionTests {
 			tables.update("DELETE FROM ticket WHERE customer = 'in the way'");
 			Awaitility.await().until(() -> seats(tables).size() == 3);
 			assertThat(seats(tables)).containsExactly("A1", "A2", "A3");
+		}
+	}
+
+	@Test
+	void aRequestWithAnOpenEntityManagerMayOnlyCatchUpBeforeItsFirstQuery() {
+		try (ProjectingApplication application = new ProjectingApplication(new MemoryStorageFactory(),
+				ProjectingApplication.database("in-view"), Factory.class, Manager.class, Rows.class);
+				EntityManager inView = application.bean(EntityManagerFactory.class).createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(application.bean(EntityManagerFactory.class),
+					new EntityManagerHolder(inView));
+			try {
+				application.orders().append(new Order("A1", 1)).join();
+				application.bean(Projections.class).catchUp("rows", Patience.LIMIT);
+				assertThat(inView.find(Ticket.class, "A1")).isNotNull();
+				assertThatIllegalStateException().isThrownBy(() -> application.bean(Projections.class).catchUp("rows"))
+					.withMessageContaining("spring.jpa.open-in-view");
+			}
+			finally {
+				TransactionSynchronizationManager.unbindResource(application.bean(EntityManagerFactory.class));
+			}
 		}
 	}
 

@@ -21,6 +21,7 @@ import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.support.internal.copy.Ancestry;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +152,7 @@ final class FirstNode implements LogSink, AutoCloseable {
 			}
 			List<Entry> own = new ArrayList<>(entries.size());
 			for (Entry entry : entries) {
-				own.add((entry instanceof Entry.StopSign) ? stopSign(entry.id(), this.next + own.size()) : entry);
+				own.add((entry instanceof Entry.StopSign) ? stopSign(entry, this.next + own.size()) : entry);
 			}
 			this.storage.write(List.of(new StorageOp.Append(this.next, own)));
 			this.next += own.size();
@@ -159,8 +160,9 @@ final class FirstNode implements LogSink, AutoCloseable {
 			this.sessions = this.sessions.with(SessionTable.of(own.stream().map(Entry::id).toList()));
 		}
 
-		private Entry stopSign(ProposalId id, long index) {
-			Entry.StopSign sign = new Entry.StopSign(id, FirstNode.this.members, Payload.EMPTY);
+		private Entry stopSign(Entry original, long index) {
+			Entry.StopSign sign = new Entry.StopSign(original.id(), FirstNode.this.members,
+					Ancestry.in(original).metadata());
 			ClusterConfig first = ClusterConfig.of(1, FirstNode.this.identity.node().value());
 			this.lineage = this.lineage.with(sign, index, first, Ballot.NONE);
 			return sign;

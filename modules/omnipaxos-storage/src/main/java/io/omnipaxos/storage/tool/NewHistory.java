@@ -13,6 +13,7 @@ import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
+import io.omnipaxos.support.internal.copy.Ancestry;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import io.omnipaxos.support.internal.copy.RestoredProposals;
@@ -22,7 +23,8 @@ import io.omnipaxos.support.internal.shared.WorkflowRow;
  * Gives logs a new identity, and keeps their content and indexes. A log's identity is
  * derived from its proposals, so all entries become those of a node that never existed.
  * Nodes of the previous history then refuse the log, and projections notice that their
- * positions belong to another one.
+ * positions belong to another one. Watches continue with the help of its
+ * {@link Ancestry}.
  */
 final class NewHistory implements LogSink {
 
@@ -34,6 +36,8 @@ final class NewHistory implements LogSink {
 	private final LogSink target;
 
 	private ProposalId next = draw(0);
+
+	private Ancestry ancestry = new Ancestry();
 
 	NewHistory(LogSink target) {
 		this.target = target;
@@ -52,6 +56,8 @@ final class NewHistory implements LogSink {
 	@Override
 	public void begin(LogStart log) {
 		this.next = draw(log.index());
+		this.ancestry = new Ancestry();
+		this.ancestry.add(log.sessions());
 		if (log.index() == 0) {
 			this.target.begin(new LogStart(log.name(), 0, null));
 			return;
@@ -68,6 +74,7 @@ final class NewHistory implements LogSink {
 
 	@Override
 	public void entries(List<Entry> entries) {
+		entries.forEach(this.ancestry::add);
 		this.target.entries(entries.stream().map(this::proposedAgain).toList());
 	}
 
@@ -87,7 +94,7 @@ final class NewHistory implements LogSink {
 	 */
 	@Override
 	public void end() {
-		this.target.entries(List.of(new Entry.StopSign(take(), UNCHANGED, Payload.EMPTY)));
+		this.target.entries(List.of(new Entry.StopSign(take(), UNCHANGED, this.ancestry.metadata())));
 		this.target.end();
 	}
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.NodeMessage.Question;
@@ -23,6 +25,7 @@ import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.TransportDecorator;
+import io.omnipaxos.node.UnknownPositionException;
 import io.omnipaxos.node.internal.backup.RestoredLogs;
 import io.omnipaxos.node.internal.backup.RunningLogs;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.storage.tool.TextCluster.ORDERS;
 import static io.omnipaxos.storage.tool.TextCluster.PATIENCE;
@@ -104,6 +109,41 @@ class RestoreTests {
 		await().atMost(PATIENCE)
 			.untilAsserted(
 					() -> assertThat(cluster.node(node).changeMembers(change, PATIENCE)).succeedsWithin(PATIENCE));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void onlyPositionsThatTheBackupHasContinueAlsoAfterASecondRestore(boolean compacted) throws IOException {
+		create(ONE);
+		this.original.start(1).append(1, ORDERS, "a", "a");
+		ReplicatedLog<String> before = this.original.node(1).log(ORDERS);
+		String ofEntry = before.position(2);
+		if (compacted) {
+			assertThat(before.snapshot(2, true)).succeedsWithin(PATIENCE);
+		}
+		this.tool.succeeds("restore", backup(1), this.restored.place(1));
+		this.original.append(1, ORDERS, "a", "a");
+		this.restored.start(1).append(1, ORDERS, "a", "a");
+		try (TextCluster again = new TextCluster(this.directory.resolve("again"), ONE)) {
+			this.tool.succeeds("restore", this.restored.backup(1, this.directory.resolve("second.backup")),
+					again.place(1));
+			for (TextCluster cluster : List.of(this.restored, again.start(1))) {
+				for (String kept : List.of(ofEntry, before.position(2))) {
+					assertThat(watch(cluster, kept)).succeedsWithin(PATIENCE)
+						.isEqualTo(List.of(new LogEntry.Decided<>(3, "a"), new LogEntry.Decided<>(4, "a")));
+				}
+				for (String lost : List.of(before.position(3), before.position(4))) {
+					assertThat(watch(cluster, lost)).failsWithin(PATIENCE)
+						.withThrowableThat()
+						.withCauseInstanceOf(UnknownPositionException.class);
+				}
+			}
+		}
+	}
+
+	private static CompletableFuture<List<LogEntry<String>>> watch(TextCluster cluster, String position) {
+		List<LogEntry<String>> seen = new ArrayList<>();
+		return cluster.node(1).log(ORDERS).watch(position, (entry, next) -> seen.add(entry)).read(() -> seen);
 	}
 
 	@Test

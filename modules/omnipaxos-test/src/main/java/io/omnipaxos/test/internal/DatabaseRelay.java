@@ -25,9 +25,9 @@ public final class DatabaseRelay implements AutoCloseable {
 
 	private volatile boolean down;
 
-	/** Starts a relay to the server of a JDBC URL. */
+	/** Starts a relay to the server of a JDBC URL, or of any other. */
 	public DatabaseRelay(String url) throws IOException {
-		this.port = URI.create(url.substring("jdbc:".length())).getPort();
+		this.port = URI.create(url.replaceFirst("^jdbc:", "")).getPort();
 		this.url = url.replace(":" + this.port, ":" + this.address.getLocalPort());
 		inBackground(this::accept);
 	}

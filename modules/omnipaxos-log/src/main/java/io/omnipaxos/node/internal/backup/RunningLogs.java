@@ -14,6 +14,7 @@ import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.WritePauses;
@@ -144,7 +145,7 @@ public final class RunningLogs implements AutoCloseable {
 	public boolean writeTo(LogSink sink, List<LogIndexes> ends) {
 		for (int i = 0; i < ends.size(); i++) {
 			DefaultReplicatedLog<?> log = this.logs.get(i);
-			if (!startOf(log.name(), ends.get(i)).copy(log.view().stored(), ends.get(i).decided(), sink)) {
+			if (!startOf(log.view(), ends.get(i)).copy(log.view().stored(), ends.get(i).decided(), sink)) {
 				return false;
 			}
 		}
@@ -168,10 +169,11 @@ public final class RunningLogs implements AutoCloseable {
 		return this.logs.stream().map((log) -> log.view().indexes()).toList();
 	}
 
-	private static LogStart startOf(String log, LogIndexes indexes) {
-		return new LogStart(log, indexes.compacted(),
+	private static LogStart startOf(ReplicaView log, LogIndexes indexes) {
+		return new LogStart(log.log(), indexes.compacted(),
 				indexes.hasSnapshot() ? new StoredSnapshot(new SnapshotId(indexes.snapshotBase(), indexes.compacted()),
-						indexes.snapshotSize()) : null);
+						indexes.snapshotSize()) : null,
+				0, log.compacted().sessionsAt(indexes.compacted()));
 	}
 
 	@Override

@@ -29,13 +29,18 @@ final class CurrentCall {
 		}
 	}
 
+	/** Returns how long the current call has lasted, or zero if there is none. */
+	Duration duration() {
+		long start = this.since.get();
+		return (start != 0) ? Duration.ofNanos(System.nanoTime() - start) : Duration.ZERO;
+	}
+
 	/**
 	 * Describes the call if it has lasted longer than a tolerance. The subscription still
 	 * counts as following, because the call may only be slow.
 	 */
 	HoldUp holdUp(long position, Duration tolerance) {
-		long start = this.since.get();
-		Duration lasted = (start != 0) ? Duration.ofNanos(System.nanoTime() - start) : Duration.ZERO;
+		Duration lasted = duration();
 		if (lasted.compareTo(tolerance) <= 0) {
 			return HoldUp.NONE;
 		}

@@ -1,25 +1,20 @@
 package io.omnipaxos.node.internal.follow;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.LogEntry;
-import io.omnipaxos.core.LogReader;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.Entry;
-import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.core.storage.LogSource;
-import io.omnipaxos.core.storage.SnapshotInput;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicaStoppedException;
@@ -27,10 +22,10 @@ import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.UnknownPositionException;
 import io.omnipaxos.node.internal.follow.RetryingListener.HoldUp;
 import io.omnipaxos.node.internal.follow.SubscriptionFeed.Step;
 import io.omnipaxos.node.internal.log.DecidedTap;
-import io.omnipaxos.node.internal.log.PatientLog;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.WaiterBudget;
 import io.omnipaxos.support.internal.text.LogLines;
@@ -40,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands decided entries to a listener, on a separate thread: those decided lately as the
- * replica passes them on, all others as they are read from the storage.
+ * The life of a listener, from its start to its end, and the queries that wait for it. A
+ * {@link Watch} takes turns on the threads of a pool, and any other listener has its own.
  *
  * @param <T> type of the entries
  */
@@ -49,18 +44,16 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogSubscription.class);
 
-	private static final long PIECE_BYTES = 1 << 20;
-
-	private static final Duration RETRY = Duration.ofSeconds(1);
-
 	/** Not longer than a process usually has for its shutdown. */
 	private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
 
 	private static final int MAX_WAITERS = 100_000;
 
-	private final Supplier<CompletableFuture<Long>> barriers;
+	private final FollowedLog<T> log;
 
-	private final Consumer<LogSubscription<T>> onEnd;
+	private final long from;
+
+	private final Standing standing;
 
 	private volatile boolean closed;
 
@@ -74,7 +67,11 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Whether the listener follows the state of the log. */
 	private final boolean followingState;
 
-	private final Object key = new Object();
+	/**
+	 * Whether the application answers from this listener. Its report outlives the
+	 * subscription.
+	 */
+	private final AtomicBoolean queried = new AtomicBoolean();
 
 	private final FollowOptions options;
 
@@ -86,9 +83,16 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final WaiterBudget waiters = new WaiterBudget(MAX_WAITERS);
 
-	private final Thread thread;
+	private final boolean watch;
 
-	private volatile long position;
+	private final Delivery<T> delivery;
+
+	private final Carrier carrier;
+
+	private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+	/** Whether this node has had all entries of the log since the subscription began. */
+	private volatile boolean caughtUp;
 
 	private volatile @Nullable ReplicaView source;
 
@@ -97,39 +101,39 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Why the listener receives nothing more, if it has failed. */
 	private volatile @Nullable HoldUp end;
 
-	/**
-	 * Creates a subscription, which is to be started.
-	 * @param log name of the log
-	 * @param from first index wanted
-	 * @param listener what to call
-	 * @param options how
-	 * @param mapper makes objects of what the log holds
-	 * @param barriers asks for a read barrier
-	 * @param onEnd told when the subscription has ended, and again when it is closed
-	 * @param threads where its thread comes from
-	 */
-	public LogSubscription(String log, long from, LogListener<T> listener, FollowOptions options,
-			Function<LogEntry<Payload>, LogEntry<T>> mapper, Supplier<CompletableFuture<Long>> barriers,
-			Consumer<LogSubscription<T>> onEnd, ThreadFactory threads) {
-		this.position = from;
+	/** Creates a subscription, which is to be started. */
+	LogSubscription(FollowedLog<T> log, long from, LogListener<T> listener, FollowOptions options, Standing standing,
+			WatchPool pool) {
+		this.log = log;
+		this.from = from;
+		this.standing = standing;
+		this.queried.set(options.isState());
 		this.options = options;
 		this.state = (listener instanceof PieceListener<T> pieces) ? pieces : null;
 		this.followingState = listener instanceof StateFollower<T>;
-		this.feed = this.followingState ? SubscriptionFeed.ofEvents()
-				: SubscriptionFeed.ofEntries((this.state != null) ? this.state::isAwaited : () -> true);
-		this.listener = new RetryingListener<>(log, mapper, listener, Subscriptions.named(options, listener), this.feed,
-				this.call, () -> view().status().connectivity().leader());
-		this.barriers = barriers;
-		this.onEnd = onEnd;
-		this.thread = threads.newThread(this::run);
-		this.thread.setName("omnipaxos-follow-" + log);
+		this.watch = listener instanceof Watch<T>;
+		if (listener instanceof Watch<T> watching) {
+			this.carrier = pool.carrier(() -> guarded(() -> turn(watching)), this.call, this.finished);
+			this.feed = SubscriptionFeed.ofWatch(this.carrier::wake);
+		}
+		else {
+			Thread thread = log.threads().newThread(() -> guarded(this::follow));
+			thread.setName("omnipaxos-follow-" + log.name());
+			this.carrier = new Carrier.OwnThread(thread);
+			this.feed = this.followingState ? SubscriptionFeed.ofEvents()
+					: SubscriptionFeed.ofEntries((this.state != null) ? this.state::isAwaited : () -> true);
+		}
+		this.listener = new RetryingListener<>(log.name(), log.mapper(), listener,
+				Subscriptions.named(options, listener), this.feed, this.call,
+				() -> view().status().connectivity().leader());
+		this.delivery = new Delivery<>(from, listener, this.listener, this.feed, this.call, this::view);
 	}
 
 	/**
 	 * Starts once the replica exists and reports what is decided. A replica that has
 	 * stopped may have told its subscriptions so before.
 	 */
-	public void start(ReplicaView view) {
+	void start(ReplicaView view) {
 		this.source = view;
 		if (view.isStopped()) {
 			stopped(view.stoppedException());
@@ -142,173 +146,138 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		if (this.state != null) {
 			this.state.begin(this);
 		}
-		this.thread.start();
+		this.carrier.start();
 	}
 
 	/** Ends the subscription before its start, because there will be no replica. */
 	public void abandoned(ReplicaStoppedException reason) {
 		stopped(reason);
-		ended(reason);
+		finish(reason);
 	}
 
-	private void run() {
-		RuntimeException reason = new SubscriptionEndedException("The subscription is closed", null);
-		try {
-			follow();
-		}
-		// An error of the listener ends only the subscription.
-		catch (Throwable ex) {
-			if (ex instanceof ReplicaStoppedException stop && view().isStopped()) {
-				stopped(stop);
-			}
-			else if (this.feed.ended() == null) {
-				// First, as a caller that sees the failure may ask for its reason.
-				this.end = new HoldUp(Condition.FAILED, describe(ex), Instant.now());
-				this.failure = ex;
-				reason = new SubscriptionEndedException("The subscription failed at index " + this.position, ex);
-				tell(ex);
-			}
-		}
-		ended(reason);
+	/** Returns whether the listener wants an index that this node has not reached. */
+	boolean isAheadOf(ReplicaView view) {
+		return !this.followingState && this.from > view.indexes().decided();
 	}
 
-	private String describe(Throwable cause) {
-		return (cause instanceof StorageException unreadable)
-				? "the log can't be read at index %s: %s".formatted(this.position, unreadable.getMessage())
-				: "the listener threw an exception at index %s: %s".formatted(this.position, cause);
-	}
-
-	private void tell(Throwable cause) {
-		if (cause instanceof StorageException) {
-			logger.error("{}: the entries from index {} on can't be read, so the listener receives no more entries",
-					this.thread.getName(), this.position, cause);
-		}
-		else {
-			logger.error("{}: the listener failed at index {}, and receives no more entries", this.thread.getName(),
-					this.position, LogLines.escape(cause));
-		}
-	}
-
-	private void ended(RuntimeException reason) {
-		this.feed.end(reason);
-		this.feed.failWaiters(Objects.requireNonNull(this.feed.ended()));
-		this.onEnd.accept(this);
-	}
-
-	private void follow() {
-		if (this.followingState) {
-			this.listener.deliver(new LogEntry.Trimmed<>(0), this.position);
-		}
-		while (true) {
-			this.feed.answerReached(this.position);
-			Step step = this.feed.next(this.position);
-			// Only the listener or a query can have left the thread interrupted.
-			Thread.interrupted();
-			if (step == Step.END) {
-				return;
-			}
-			if (step instanceof Step.Recent recent) {
-				deliver(recent.from(), recent.entries());
-			}
-			else if (step instanceof Step.Stored stored) {
-				deliverStored(stored.to());
-			}
-		}
-	}
-
-	private void deliverStored(long to) {
-		if (this.followingState) {
-			take(new LogEntry.Trimmed<>(to), to);
-			return;
-		}
-		LogSource log = new PatientLog(view().stored(), this::pause);
-		List<Entry> entries = log.entries(this.position, to, PIECE_BYTES);
-		if (!entries.isEmpty()) {
-			deliver(this.position, entries);
-			return;
-		}
-		LogReader compacted = new LogReader(log, view()::indexes);
-		Optional<SnapshotInput> snapshot = compacted.openSnapshot(this.position);
-		if (this.state != null && snapshot.isPresent()) {
-			deliver(snapshot.get(), this.state);
-			return;
-		}
-		LogEntry<Payload> entry = compacted.read(this.position)
-			.orElseThrow(() -> new IllegalStateException("There is no entry " + this.position));
-		if (entry instanceof LogEntry.Trimmed<Payload> trimmed) {
-			take(trimmed, trimmed.index());
-		}
-		else if (entry instanceof LogEntry.Snapshotted<Payload> snapshotted) {
-			take(snapshotted, snapshotted.index());
-		}
-	}
-
-	private void deliver(SnapshotInput snapshot, PieceListener<?> reader) {
-		try {
-			if (this.listener.give(reader::onSnapshot, snapshot, this.position)) {
-				pass(snapshot.id().index());
-			}
-		}
-		catch (RuntimeException ex) {
-			// A newer snapshot may have replaced it, which is then passed on instead.
-			if (!(snapshot.failure() instanceof StorageUnavailableException)) {
-				throw ex;
-			}
-		}
-	}
-
-	private void pause(StorageUnavailableException reason) {
-		logger.warn("{}: the entries from index {} on can't be read, which is tried again: {}", this.thread.getName(),
-				this.position, reason.getMessage());
-		this.feed.pause(RETRY, this.position);
-		RuntimeException end = this.feed.ended();
-		if (end != null) {
-			throw end;
-		}
-	}
-
-	private ReplicaView view() {
-		return Objects.requireNonNull(this.source, "Not started");
-	}
-
-	private void deliver(long from, List<Entry> entries) {
-		try {
-			for (int i = (int) (this.position - from); i < entries.size() && this.feed.ended() == null; i++) {
-				if (entries.get(i) instanceof Entry.StopSign stopSign && stopSign.goesOn()) {
-					pass(from + i + 1);
-				}
-				else {
-					take(decided(from + i, entries.get(i)), from + i + 1);
-				}
-			}
-		}
-		finally {
-			if (this.state != null) {
-				this.call.make(this.state::pieceTaken, this.position);
-			}
-		}
-	}
-
-	private static LogEntry<Payload> decided(long index, Entry entry) {
-		if (entry instanceof Entry.StopSign stopSign) {
-			return new LogEntry.StopSign<>(index, stopSign.next(), stopSign.metadata(), true);
-		}
-		return new LogEntry.Decided<>(index, ((Entry.Command) entry).payload());
-	}
-
-	private void take(LogEntry<Payload> entry, long next) {
-		if (this.listener.deliver(entry, this.position)) {
-			pass(next);
+	/** Takes the length that the log had at some time after the subscription began. */
+	void logHas(long length) {
+		this.caughtUp = true;
+		this.carrier.wake();
+		if (this.from > length && !this.watch) {
+			logger
+				.warn("{} follows from index {}, but the log has only {} entries, so it will skip the next {}. If that"
+						+ " index was stored before a restore or an empty start, it is wrong. Use watch() with a stored"
+						+ " position, which notices that", this, this.from, length, this.from - length);
 		}
 	}
 
 	/**
-	 * Skips a change of the members: the log continues, and listeners need not know about
-	 * it.
+	 * Takes all steps on the subscription's own thread, so that none is due afterwards.
 	 */
-	private void pass(long next) {
-		this.position = next;
-		this.feed.answerReached(next);
+	private boolean follow() {
+		if (this.followingState) {
+			this.listener.deliver(new LogEntry.Trimmed<>(0), position());
+		}
+		while (!isClosed()) {
+			this.feed.answerReached(position());
+			this.delivery.take(this.feed.next(position()));
+		}
+		this.feed.answerReached(position());
+		return false;
+	}
+
+	/** Takes one step of a watch, and returns whether another one is due. */
+	private boolean turn(Watch<T> watching) {
+		if (!watching.isProven()) {
+			if (isClosed() || (!this.caughtUp && isAheadOf(view()))) {
+				return false;
+			}
+			watching.prove(new History(view(), this.delivery.stored()));
+		}
+		this.feed.answerReached(position());
+		Step step = this.feed.poll(position());
+		if (step != null) {
+			this.delivery.take(step);
+		}
+		return this.feed.hasStep(position());
+	}
+
+	/** Takes steps, and finishes the subscription if it has failed or ended. */
+	private boolean guarded(BooleanSupplier steps) {
+		boolean due = false;
+		try {
+			due = steps.getAsBoolean();
+		}
+		// An error of the listener ends only the subscription.
+		catch (Throwable ex) {
+			failed(ex);
+		}
+		RuntimeException reason = this.feed.ended();
+		if (reason != null) {
+			finish(reason);
+		}
+		return due;
+	}
+
+	private void failed(Throwable cause) {
+		if (cause instanceof ReplicaStoppedException stop && view().isStopped()) {
+			stopped(stop);
+		}
+		else if (!isClosed()) {
+			// First, as a caller that sees the failure may ask for its reason.
+			this.end = new HoldUp(Condition.FAILED, describe(cause), Instant.now());
+			this.failure = cause;
+			tell(cause);
+			this.feed.end((cause instanceof UnknownPositionException unknown) ? unknown
+					: new SubscriptionEndedException("The subscription failed at index " + position(), cause));
+		}
+		else if (!cause.equals(this.feed.ended())) {
+			tell(cause);
+		}
+	}
+
+	private String describe(Throwable cause) {
+		if (cause instanceof UnknownPositionException) {
+			return String.valueOf(cause.getMessage());
+		}
+		return (cause instanceof StorageException unreadable)
+				? "the log can't be read at index %s: %s".formatted(position(), unreadable.getMessage())
+				: "the listener threw an exception at index %s: %s".formatted(position(), cause);
+	}
+
+	private void tell(Throwable cause) {
+		boolean ofClient = cause instanceof UncheckedIOException || cause instanceof UnknownPositionException;
+		if (this.watch && this.standing == Standing.GUEST && ofClient) {
+			logger.info("{} has ended: {}", this, LogLines.escape(describe(cause)));
+		}
+		else if (isClosed()) {
+			logger.warn("{} failed while it was ending: {}", this, LogLines.escape(describe(cause)));
+		}
+		else if (cause instanceof StorageException) {
+			logger.error("{} receives no more entries, because the entries from index {} on can't be read", this,
+					position(), cause);
+		}
+		else {
+			logger.error("{} failed at index {}, and receives no more entries", this, position(),
+					LogLines.escape(cause));
+		}
+	}
+
+	private void finish(RuntimeException reason) {
+		this.feed.end(reason);
+		this.feed.failWaiters(Objects.requireNonNull(this.feed.ended()));
+		this.log.onEnd().accept(this);
+		failure().ifPresentOrElse(this.finished::completeExceptionally, () -> this.finished.complete(null));
+	}
+
+	@Override
+	public CompletableFuture<Void> ended() {
+		return this.finished.copy();
+	}
+
+	private ReplicaView view() {
+		return Objects.requireNonNull(this.source, "Not started");
 	}
 
 	@Override
@@ -347,7 +316,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public long position() {
-		return this.position;
+		return this.delivery.position();
 	}
 
 	@Override
@@ -357,10 +326,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		ReplicaView view = this.source;
 		// An effect waits on this thread while another node runs it.
 		if (holdUp.reason() == null && view != null && !this.followingState) {
-			holdUp = this.call.holdUp(this.position, view.tolerance());
+			holdUp = this.call.holdUp(position(), view.tolerance());
 		}
 		long decided = (view != null) ? view.indexes().decided() : 0;
-		return new SubscriptionStatus(name(), this.position, 0, holdUp.condition(), holdUp.reason(), holdUp.since(),
+		return new SubscriptionStatus(name(), position(), 0, holdUp.condition(), holdUp.reason(), holdUp.since(),
 				this.lateness.late())
 			.behind(decided);
 	}
@@ -372,15 +341,16 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public CompletableFuture<Long> reached(long position) {
-		return read(position, this::position);
+		return at(position, this::position);
 	}
 
 	@Override
 	public <R> CompletableFuture<R> read(Supplier<R> query) {
-		CompletableFuture<R> result = new QueryFuture<>(this.thread);
+		this.queried.setOpaque(true);
+		CompletableFuture<R> result = new QueryFuture<>(this.carrier);
 		if (this.waiters.admit(result)) {
 			this.feed.addQuery(result);
-			CompletableFuture<Long> barrier = this.barriers.get();
+			CompletableFuture<Long> barrier = this.log.barriers().get();
 			barrier.whenComplete((index, refusal) -> {
 				if (refusal != null) {
 					result.completeExceptionally(refusal);
@@ -398,7 +368,12 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public <R> CompletableFuture<R> read(long position, Supplier<R> query) {
-		CompletableFuture<R> result = new QueryFuture<>(this.thread);
+		this.queried.setOpaque(true);
+		return at(position, query);
+	}
+
+	private <R> CompletableFuture<R> at(long position, Supplier<R> query) {
+		CompletableFuture<R> result = new QueryFuture<>(this.carrier);
 		if (this.waiters.admit(result)) {
 			this.feed.add(new QueryWaiter<>(position, query, result, this.call));
 		}
@@ -417,17 +392,17 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	void close(Duration patience) {
 		SubscriptionEndedException reason = new SubscriptionEndedException("The subscription is closed", null);
 		this.feed.end(reason);
-		boolean leftBehind = Thread.currentThread() != this.thread
-				&& !Interruptions.joinUninterruptibly(this.thread, patience);
+		boolean leftBehind = this.carrier instanceof Carrier.OwnThread own && !own.isCaller()
+				&& !Interruptions.joinUninterruptibly(own.thread(), patience);
 		if (leftBehind) {
-			logger.error("{}: the listener has not returned from index {} within {}, so the subscription was"
-					+ " closed without it", this.thread.getName(), this.position, patience);
+			logger.error("{} has not returned from index {} within {}, so the subscription was" + " closed without it",
+					this, position(), patience);
 		}
 		if (leftBehind || this.source == null) {
-			ended(reason);
+			finish(reason);
 		}
 		this.closed = true;
-		this.onEnd.accept(this);
+		this.log.onEnd().accept(this);
 	}
 
 	/** Returns whether entries are kept for the listener, and says when no longer. */
@@ -435,12 +410,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		if (!this.options.isKeepingEntries()) {
 			return false;
 		}
-		boolean within = decided - this.position <= limit;
+		boolean within = decided - position() <= limit;
 		if (!within && !this.tooFarBehind) {
-			logger.warn(
-					"{}: the listener {} is {} entries behind, and at most {} are kept for it. It will receive"
-							+ " a snapshot instead of compacted entries",
-					this.thread.getName(), LogLines.escape(name()), decided - this.position, limit);
+			logger.warn("{} is {} entries behind, and at most {} are kept for it. It will receive"
+					+ " a snapshot instead of compacted entries", this, decided - position(), limit);
 		}
 		this.tooFarBehind = !within;
 		return within;
@@ -448,6 +421,23 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	String name() {
 		return this.listener.name();
+	}
+
+	boolean hasFailed() {
+		return this.end != null;
+	}
+
+	Standing standing() {
+		return this.standing;
+	}
+
+	boolean isWatch() {
+		return this.watch;
+	}
+
+	/** Returns whether the listener would need the whole log again after a restart. */
+	boolean replays() {
+		return this.from == 0 && !isInBackground();
 	}
 
 	boolean isInBackground() {
@@ -471,7 +461,11 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns an identity for this subscription that does not refer to it. */
 	Object key() {
-		return this.key;
+		return this.queried;
+	}
+
+	BooleanSupplier queried() {
+		return this.queried::get;
 	}
 
 	/** Returns whether the reason for its end is no longer of interest. */
@@ -481,6 +475,12 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	public boolean isClosed() {
 		return this.feed.ended() != null;
+	}
+
+	/** Begins a sentence in a log line. */
+	@Override
+	public String toString() {
+		return "Log %s: the listener %s".formatted(this.log.name(), LogLines.escape(name()));
 	}
 
 }

@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class QueryFuture<R> extends CompletableFuture<R> {
 
-	private final Thread computing;
+	private final Carrier computing;
 
 	private volatile boolean hasTimeout;
 
-	QueryFuture(Thread computing) {
+	QueryFuture(Carrier computing) {
 		this.computing = computing;
 	}
 
@@ -34,7 +34,7 @@ final class QueryFuture<R> extends CompletableFuture<R> {
 	}
 
 	private void refuseDeadlock() {
-		if (Thread.currentThread() == this.computing && !isDone() && !this.hasTimeout) {
+		if (this.computing.isCaller() && !isDone() && !this.hasTimeout) {
 			throw new IllegalStateException("A listener, query or callback can't wait for its own subscription,"
 					+ " whose thread it blocks. Chain the futures with thenCompose instead of join() or get()");
 		}

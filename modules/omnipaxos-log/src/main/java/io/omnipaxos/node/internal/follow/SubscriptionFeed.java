@@ -28,6 +28,9 @@ final class SubscriptionFeed {
 
 	private static final long MAX_RECENT_BYTES = 4 << 20;
 
+	/** Thousands of watches may lag at once. */
+	private static final long MAX_RECENT_BYTES_OF_WATCH = 32 << 10;
+
 	private static final Duration REST = Duration.ofMillis(1);
 
 	/** Commands without events only move the position of a listener. */
@@ -42,11 +45,15 @@ final class SubscriptionFeed {
 
 	private long recentBytes;
 
-	private long decided;
+	private volatile long decided;
 
 	private final BooleanSupplier awaited;
 
 	private final Duration rest;
+
+	private final long maxRecentBytes;
+
+	private final Runnable wake;
 
 	/** Whether the subscription's thread lets entries accumulate for a moment. */
 	private boolean resting;
@@ -73,6 +80,13 @@ final class SubscriptionFeed {
 	 * @param rest how long entries may accumulate while no caller waits
 	 */
 	SubscriptionFeed(BooleanSupplier awaited, Duration rest) {
+		this(awaited, rest, MAX_RECENT_BYTES, () -> {
+		});
+	}
+
+	private SubscriptionFeed(BooleanSupplier awaited, Duration rest, long maxRecentBytes, Runnable wake) {
+		this.maxRecentBytes = maxRecentBytes;
+		this.wake = wake;
 		this.awaited = awaited;
 		this.rest = rest;
 	}
@@ -87,17 +101,27 @@ final class SubscriptionFeed {
 		return new SubscriptionFeed(() -> false, REST_WITHOUT_EVENTS);
 	}
 
+	/** Creates the feed of a watch, which is woken to {@link #poll} it. */
+	static SubscriptionFeed ofWatch(Runnable wake) {
+		return new SubscriptionFeed(() -> true, Duration.ZERO, MAX_RECENT_BYTES_OF_WATCH, wake);
+	}
+
+	private void signal() {
+		this.changed.signal();
+		this.wake.run();
+	}
+
 	void offer(Step.Recent entries) {
 		this.lock.lock();
 		try {
 			this.decided = Math.max(this.decided, entries.end());
-			boolean fits = this.recent.isEmpty() || this.recentBytes + entries.bytes() <= MAX_RECENT_BYTES;
+			boolean fits = this.recent.isEmpty() || this.recentBytes + entries.bytes() <= this.maxRecentBytes;
 			if (fits && this.ended == null) {
 				this.recent.add(entries);
 				this.recentBytes += entries.bytes();
 			}
 			if (!this.resting || isAwaited()) {
-				this.changed.signal();
+				signal();
 			}
 		}
 		finally {
@@ -114,7 +138,7 @@ final class SubscriptionFeed {
 		try {
 			this.decided = Math.max(this.decided, index);
 			if (urgent || !this.resting || isAwaited()) {
-				this.changed.signal();
+				signal();
 			}
 		}
 		finally {
@@ -128,7 +152,7 @@ final class SubscriptionFeed {
 		try {
 			this.waiters.endAt(length);
 			this.firstAwaited = this.waiters.first();
-			this.changed.signal();
+			signal();
 		}
 		finally {
 			this.lock.unlock();
@@ -143,7 +167,7 @@ final class SubscriptionFeed {
 			if (reason == null) {
 				this.waiters.add(waiter);
 				this.firstAwaited = this.waiters.first();
-				this.changed.signal();
+				signal();
 			}
 		}
 		finally {
@@ -178,6 +202,22 @@ final class SubscriptionFeed {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	/** Returns what there is to do at a position, or {@code null}. */
+	@Nullable Step poll(long position) {
+		this.lock.lock();
+		try {
+			return (this.ended != null) ? Step.END : stepAt(position);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/** Returns whether {@link #poll} has a step. */
+	boolean hasStep(long position) {
+		return position < this.decided || this.firstAwaited <= position || this.ended != null;
 	}
 
 	/** Waits until there is something to do at a position, and returns it. */
@@ -330,7 +370,7 @@ final class SubscriptionFeed {
 				this.ended = reason;
 				this.recent.clear();
 			}
-			this.changed.signal();
+			signal();
 		}
 		finally {
 			this.lock.unlock();

@@ -2,18 +2,30 @@ package io.omnipaxos.node.internal.follow;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.internal.log.ReplicaView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,16 +41,7 @@ public final class Subscriptions<T> {
 	private final List<LogSubscription<T>> open = new CopyOnWriteArrayList<>();
 
 	/** The latest ones by their identity, without a reference to the listener. */
-	private final Map<Object, SubscriptionStatus> failed = Collections.synchronizedMap(new LinkedHashMap<>() {
-
-		private static final long serialVersionUID = 1L;
-
-		@Override
-		protected boolean removeEldestEntry(Map.Entry<Object, SubscriptionStatus> eldest) {
-			return size() > MAX_FAILED;
-		}
-
-	});
+	private final Map<Object, Report> failed = Collections.synchronizedMap(new LinkedHashMap<>());
 
 	/** Number of backups that are reading the log. */
 	private final AtomicInteger copies = new AtomicInteger();
@@ -47,7 +50,19 @@ public final class Subscriptions<T> {
 
 	private final List<Consumer<String>> observersOfEnds = new ArrayList<>();
 
-	private volatile @Nullable String replaying;
+	/** The number of open subscriptions with each name. */
+	private final Map<String, Integer> names = new HashMap<>();
+
+	private final LengthCheck lengthCheck = new LengthCheck();
+
+	private final WatchPool pool;
+
+	/** The thread that starts the application, until that is ready. */
+	private volatile @Nullable Thread starter = Thread.currentThread();
+
+	public Subscriptions(String log) {
+		this.pool = new WatchPool(log);
+	}
 
 	/** Names a subscription after the class of its listener, unless it has a name. */
 	public static FollowOptions named(FollowOptions options, Object listener) {
@@ -56,20 +71,81 @@ public final class Subscriptions<T> {
 		return (options.name() != null) ? options : options.named(type.substring(type.lastIndexOf('.') + 1));
 	}
 
-	public synchronized void add(LogSubscription<T> subscription) {
+	/** Adds a subscription, which is to be started. */
+	public synchronized LogSubscription<T> add(FollowedLog<T> log, long from, LogListener<T> listener,
+			FollowOptions options) {
+		LogSubscription<T> subscription = new LogSubscription<>(log, from, listener, options,
+				standingOf(from, listener, options), this.pool);
 		this.open.add(subscription);
-		if (this.replaying == null && subscription.position() == 0 && !subscription.isInBackground()) {
-			this.replaying = subscription.name();
-		}
+		this.names.merge(subscription.name(), 1, Integer::sum);
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
+		return subscription;
+	}
+
+	/**
+	 * The web server takes requests before the application is ready, so only the thread
+	 * tells the application's own listeners from those of its first clients.
+	 */
+	private Standing standingOf(long from, LogListener<T> listener, FollowOptions options) {
+		Thread starting = this.starter;
+		boolean byStart = Thread.currentThread() == starting;
+		if (options.isState() || (byStart && from == 0 && !options.isInBackground())) {
+			return Standing.STATE;
+		}
+		boolean lasting = (listener instanceof Watch<T>) ? byStart
+				: (starting != null || listener instanceof StateFollower<T> || listener instanceof PieceListener<T>);
+		return lasting ? Standing.SERVICE : Standing.GUEST;
+	}
+
+	/** The application has finished its start. */
+	public void applicationReady() {
+		this.starter = null;
+	}
+
+	public void start(LogSubscription<T> subscription, ReplicaView view) {
+		if (subscription.isAheadOf(view)) {
+			this.lengthCheck.add(subscription);
+		}
+		subscription.start(view);
+	}
+
+	/** Checks the subscriptions that begin beyond this node's entries. Needs a leader. */
+	public void checkLength(Supplier<CompletableFuture<Long>> barriers) {
+		this.lengthCheck.tick(barriers);
 	}
 
 	/**
 	 * Returns the name of a listener that needs the whole log, or {@code null}. It may
-	 * have ended, but the application will start it again.
+	 * have failed, but the application will start it again.
 	 */
 	public @Nullable String replaying() {
-		return this.replaying;
+		return reports(LogSubscription::replays).filter(Report::replays)
+			.map((report) -> report.status().name())
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Returns the progress of the listeners that are the node's state. One that waits for
+	 * a retry may only export, so it is left out unless it answers queries.
+	 */
+	public List<SubscriptionStatus> ofState() {
+		return reports((one) -> one.standing() == Standing.STATE)
+			.filter((report) -> report.standing() == Standing.STATE)
+			.filter((report) -> report.status().condition() != Condition.WAITING || report.queried().getAsBoolean())
+			.map(Report::status)
+			.toList();
+	}
+
+	/** Returns the reports of some open subscriptions, and of all that have failed. */
+	private Stream<Report> reports(Predicate<LogSubscription<T>> wanted) {
+		// A subscription that is failing is in both collections for a moment.
+		Map<Object, Report> reports = new LinkedHashMap<>();
+		this.open.stream().filter(wanted).forEach((one) -> reports.put(one.key(), Report.of(one)));
+		synchronized (this.failed) {
+			reports.putAll(this.failed);
+		}
+		return reports.values().stream();
 	}
 
 	/** Returns the subscriptions from whose listeners the node serves its callers. */
@@ -124,23 +200,39 @@ public final class Subscriptions<T> {
 
 	/** Records that a subscription has ended, or was closed after its end. */
 	public synchronized void ended(LogSubscription<T> subscription) {
-		Set<String> names = new HashSet<>(namesOfFailed());
-		names.add(subscription.name());
-		this.open.remove(subscription);
-		if (subscription.status().condition() == Condition.FAILED && !subscription.isDismissed()) {
-			this.failed.put(subscription.key(), subscription.status());
+		Set<String> gone = new HashSet<>(namesOfFailed());
+		gone.add(subscription.name());
+		Report last = Report.of(subscription);
+		boolean forgotten = subscription.isDismissed() || (subscription.isWatch() && last.standing() == Standing.GUEST);
+		if (last.status().condition() == Condition.FAILED && !forgotten) {
+			remember(subscription.key(), last);
 		}
 		else {
 			this.failed.remove(subscription.key());
 		}
-		names.removeAll(namesOfFailed());
-		this.open.forEach((other) -> names.remove(other.name()));
-		names.forEach((name) -> this.observersOfEnds.forEach((observer) -> observer.accept(name)));
+		this.lengthCheck.remove(subscription);
+		if (this.open.remove(subscription)) {
+			this.names.computeIfPresent(subscription.name(), (name, count) -> (count > 1) ? count - 1 : null);
+		}
+		gone.removeAll(namesOfFailed());
+		gone.removeIf(this.names::containsKey);
+		gone.forEach((name) -> this.observersOfEnds.forEach((observer) -> observer.accept(name)));
+	}
+
+	/** Clients that leave must not displace the report of the node's state. */
+	private void remember(Object key, Report report) {
+		synchronized (this.failed) {
+			this.failed.put(key, report);
+			if (this.failed.size() > MAX_FAILED) {
+				this.failed.values()
+					.remove(Collections.max(this.failed.values(), Comparator.comparing(Report::standing)));
+			}
+		}
 	}
 
 	private List<String> namesOfFailed() {
 		synchronized (this.failed) {
-			return this.failed.values().stream().map(SubscriptionStatus::name).toList();
+			return this.failed.values().stream().map((report) -> report.status().name()).toList();
 		}
 	}
 
@@ -166,16 +258,41 @@ public final class Subscriptions<T> {
 	}
 
 	/**
-	 * Returns the progress of each subscription.
+	 * Returns the progress of each subscription. The slowest watch stands for all of its
+	 * name.
 	 * @param decided length of the log's decided prefix
 	 */
 	public List<SubscriptionStatus> statuses(long decided) {
-		List<SubscriptionStatus> statuses = new ArrayList<>();
-		this.open.forEach((subscription) -> statuses.add(subscription.status()));
-		synchronized (this.failed) {
-			this.failed.values().forEach((last) -> statuses.add(last.behind(decided)));
+		return shown().map((report) -> report.status().behind(decided)).toList();
+	}
+
+	/**
+	 * The same, without the listeners of clients and tasks that have ended. One that
+	 * answers queries stays, because it may be a store that was created lazily.
+	 */
+	public List<SubscriptionStatus> statusesForHealth(long decided) {
+		return shown().filter(
+				(report) -> !report.ended() || report.standing() != Standing.GUEST || report.queried().getAsBoolean())
+			.map((report) -> report.status().behind(decided))
+			.toList();
+	}
+
+	private Stream<Report> shown() {
+		Map<String, LogSubscription<T>> slowest = this.open.stream()
+			.filter(LogSubscription::isWatch)
+			.collect(Collectors.toMap(LogSubscription::name, Function.identity(),
+					BinaryOperator.minBy(Comparator.comparingLong(LogSubscription::position))));
+		return reports((one) -> !one.isWatch() || one.equals(slowest.get(one.name())));
+	}
+
+	private record Report(SubscriptionStatus status, Standing standing, boolean replays, boolean ended,
+			BooleanSupplier queried) {
+
+		static Report of(LogSubscription<?> subscription) {
+			return new Report(subscription.status(), subscription.standing(), subscription.replays(),
+					subscription.hasFailed(), subscription.queried());
 		}
-		return statuses;
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ToLongFunction;
 
 import io.omnipaxos.core.Notice;
@@ -31,6 +32,8 @@ public final class Compactions {
 	/** Why the log must stay complete, or {@code null} if it may be trimmed. */
 	private volatile @Nullable String neededBecause;
 
+	private volatile @Nullable LongUnaryOperator snapshotLimit;
+
 	/**
 	 * Creates the compactions of a log.
 	 * @param inbox way to the log's thread
@@ -42,6 +45,11 @@ public final class Compactions {
 	/** Refuses all trims from now on, for a reason that completes "because". */
 	public void refuseTrims(String reason) {
 		this.neededBecause = reason;
+	}
+
+	/** Ends all snapshots from now on at an index, which depends on the decided one. */
+	public void limitSnapshots(LongUnaryOperator limit) {
+		this.snapshotLimit = limit;
 	}
 
 	/** Drops what all nodes have decided, up to an index or as far as that goes. */
@@ -56,7 +64,16 @@ public final class Compactions {
 
 	/** Replaces decided entries with a snapshot, up to an index or all of them. */
 	public CompletableFuture<Void> snapshot(@Nullable Long index, boolean localOnly) {
-		return ask((core) -> core.snapshot(index, localOnly), this.snapshots::add);
+		return ask((core) -> core.snapshot(limited(index, core), localOnly), this.snapshots::add);
+	}
+
+	private @Nullable Long limited(@Nullable Long index, OmniPaxos core) {
+		LongUnaryOperator limit = this.snapshotLimit;
+		if (limit == null) {
+			return index;
+		}
+		long most = Math.max(core.indexes().compacted(), limit.applyAsLong(core.durableIndexes().decided()));
+		return (index != null) ? Math.min(index, most) : most;
 	}
 
 	/**

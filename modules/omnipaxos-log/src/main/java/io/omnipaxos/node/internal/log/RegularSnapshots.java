@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * next attempt follows when the log has grown by that number again, or after a pause if
  * the memory is full. For one thread.
  * <p>
- * Unless that number was configured, a state waits until its entries are as large as the
+ * Unless that number was configured, a log waits until its entries are as large as the
  * snapshot would be.
  */
 public final class RegularSnapshots {
@@ -61,6 +61,8 @@ public final class RegularSnapshots {
 	private final LongSupplier every;
 
 	private final long room;
+
+	private final boolean bySize;
 
 	private final @Nullable StateKeeper<?, ?> keeper;
 
@@ -102,11 +104,13 @@ public final class RegularSnapshots {
 	 * Creates the snapshots of a log.
 	 * @param every number of entries between two of them, at most
 	 * @param room bytes that the entries of the log may take
+	 * @param bySize whether a large snapshot is taken less often
 	 * @param keeper the state whose size may postpone a snapshot, if there is one
 	 * @param responsible whether this node takes them, and gets none from another
 	 */
-	public RegularSnapshots(String log, Replica replica, LongSupplier every, long room,
+	public RegularSnapshots(String log, Replica replica, LongSupplier every, long room, boolean bySize,
 			@Nullable StateKeeper<?, ?> keeper, BooleanSupplier responsible) {
+		this.bySize = bySize;
 		this.keeper = keeper;
 		this.responsible = responsible;
 		this.room = room;
@@ -118,11 +122,16 @@ public final class RegularSnapshots {
 
 	/**
 	 * Returns after how many entries a log is folded, or {@code null} for never. A state
-	 * takes snapshots automatically, a snapshotter only if the node is configured to.
+	 * takes snapshots automatically, a snapshotter only if the node is configured to, or
+	 * the log has a retention.
 	 */
-	public static @Nullable LongSupplier every(EntryType<?> type, @Nullable Long configured) {
+	public static @Nullable LongSupplier every(EntryType<?> type, @Nullable Long configured,
+			@Nullable Retention retention) {
 		if (configured != null && type.snapshots() != null) {
 			return () -> configured;
+		}
+		if (retention != null) {
+			return retention::interval;
 		}
 		StateKeeper<?, ?> keeper = StateKeeper.of(type);
 		return (keeper != null) ? keeper::every : null;
@@ -143,7 +152,7 @@ public final class RegularSnapshots {
 	/** Names a log that only grows, where none of its entries may be trimmed. */
 	public static void warnOfGrowth(EntryType<?> type) {
 		logger.warn("Log {} is in memory, and grows until that is full. {}", type.name(),
-				(type.snapshots() == null) ? "Give its entries a snapshotter, or use a replicated state"
+				(type.snapshots() == null) ? "Give its entries a snapshotter or a retention, or use a replicated state"
 						: "Set 'omnipaxos.storage.snapshot-every'");
 	}
 
@@ -198,6 +207,9 @@ public final class RegularSnapshots {
 			boolean entriesOnDisk = this.room == UNLIMITED || !TemporaryFiles.areFailing();
 			this.least = (progress != null && entriesOnDisk)
 					? progress.snapshotSize() / Math.max(1, average - Entry.OVERHEAD) : 0;
+			if (this.bySize && this.keeper == null) {
+				this.least = Math.min(this.fitting, snapshotSize / average);
+			}
 			this.applied = (progress != null) ? progress.applied() : UNLIMITED;
 		}
 	}

@@ -38,6 +38,11 @@ public final class ReplicaView {
 
 	private volatile SessionTable sessions = SessionTable.EMPTY;
 
+	private volatile Prefix compacted = new Prefix(0, SessionTable.EMPTY);
+
+	/** What is compacted after the current write. For the replica's thread. */
+	private Prefix compacting = this.compacted;
+
 	private volatile Notice.@Nullable MembersChanged members;
 
 	private final Pulse pulse;
@@ -66,6 +71,8 @@ public final class ReplicaView {
 		Lineage stored = state.lineage();
 		this.lineage = stored;
 		this.sessions = state.decidedSessions();
+		this.compacting = new Prefix(state.compactedIndex(), state.compactedSessions());
+		this.compacted = this.compacting;
 		Membership latest = stored.latest();
 		if (latest != null && latest.goesOn()) {
 			this.members = new Notice.MembersChanged(stored.since(), latest, !this.status.learner());
@@ -107,6 +114,16 @@ public final class ReplicaView {
 		return this.sessions;
 	}
 
+	/** Returns what is compacted. The storage may be ahead of it for a moment. */
+	public Prefix compacted() {
+		return this.compacted;
+	}
+
+	/** Returns the lineage of all entries that listeners have been told of. */
+	public Lineage lineage() {
+		return this.lineage;
+	}
+
 	/** Called before a write, which may compact entries. */
 	void publishSessions(List<StorageOp> ops) {
 		for (StorageOp op : ops) {
@@ -115,6 +132,10 @@ public final class ReplicaView {
 			}
 			else if (op instanceof StorageOp.InstallSnapshot snapshot) {
 				this.sessions = snapshot.sessions();
+				this.compacting = new Prefix(snapshot.id().index(), snapshot.sessions());
+			}
+			else if (op instanceof StorageOp.Trim trim) {
+				this.compacting = new Prefix(trim.index(), trim.sessions());
 			}
 		}
 	}
@@ -123,6 +144,9 @@ public final class ReplicaView {
 	void publish(LogIndexes current, Lineage latest) {
 		if (latest != this.lineage) {
 			this.lineage = latest;
+		}
+		if (this.compacting != this.compacted) {
+			this.compacted = this.compacting;
 		}
 		this.indexes = current;
 	}
@@ -262,6 +286,16 @@ public final class ReplicaView {
 			throw stoppedException();
 		}
 		return this.indexes;
+	}
+
+	/** The entries below an index, of which only their session table is left. */
+	public record Prefix(long index, SessionTable sessions) {
+
+		/** Returns the table at an index, or an empty one if it is not known. */
+		public SessionTable sessionsAt(long wanted) {
+			return (wanted == this.index) ? this.sessions : SessionTable.EMPTY;
+		}
+
 	}
 
 }

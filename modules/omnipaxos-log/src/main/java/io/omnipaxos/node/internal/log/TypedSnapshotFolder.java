@@ -47,6 +47,10 @@ public final class TypedSnapshotFolder<T, S> implements SnapshotFolder {
 
 	@Override
 	public Fold begin(@Nullable Payload base) {
+		if (base != null && Retention.isExpiry(base)) {
+			throw new IllegalStateException("Entries of the log have expired, so a snapshot would lack them. Remove its"
+					+ " snapshotter, or give the log a new name");
+		}
 		return new TypedFold((base != null) ? this.snapshots.codec().decode(base.array()) : null);
 	}
 

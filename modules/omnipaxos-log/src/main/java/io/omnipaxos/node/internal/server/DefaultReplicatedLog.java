@@ -31,13 +31,18 @@ import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.Watcher;
+import io.omnipaxos.node.internal.follow.FollowedLog;
+import io.omnipaxos.node.internal.follow.History;
 import io.omnipaxos.node.internal.follow.LogSubscription;
 import io.omnipaxos.node.internal.follow.Subscriptions;
+import io.omnipaxos.node.internal.follow.Watch;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.PendingAppend;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
+import io.omnipaxos.node.internal.log.Retention;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +66,7 @@ public final class DefaultReplicatedLog<T>
 
 	private final ThreadFactory threads;
 
-	private final Subscriptions<T> subscriptions = new Subscriptions<>();
+	private final Subscriptions<T> subscriptions;
 
 	private final AtomicLong keptFrom = new AtomicLong(Long.MAX_VALUE);
 
@@ -91,8 +96,9 @@ public final class DefaultReplicatedLog<T>
 		this.gate = new RequestGate(type.name(), config.server().electionTickTimeout(), refusing);
 		this.type = type;
 		this.config = config;
-		this.mapper = mapper;
+		this.mapper = mapper.compose(Retention::expiredAsTrimmed);
 		this.threads = threads;
+		this.subscriptions = new Subscriptions<>(type.name());
 		this.participants = source.participantsOf(this);
 	}
 
@@ -104,6 +110,16 @@ public final class DefaultReplicatedLog<T>
 	/** Returns the settings of the node, and of this log alone. */
 	public OmniPaxosConfig config() {
 		return this.config;
+	}
+
+	/** Sets how many of its last entries the log keeps, before the node starts. */
+	public void retain(long entries) {
+		this.life.retention = new Retention(this.type, entries);
+	}
+
+	/** Returns the retention of the log, if it has one. */
+	public @Nullable Retention retention() {
+		return this.life.retention;
 	}
 
 	void takes(RegularSnapshots snapshots) {
@@ -128,6 +144,11 @@ public final class DefaultReplicatedLog<T>
 	void starting(Replica starting, Release.Source peers) {
 		this.life.releases = (this.participants instanceof Release.Source own) ? own : peers;
 		this.gate.starting(starting);
+		Retention retention = retention();
+		if (retention != null) {
+			starting.compactions()
+				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.keptFrom.get()));
+		}
 		synchronized (this.life) {
 			this.life.replica = starting;
 			this.subscriptions.forEach((subscription) -> start(subscription, starting));
@@ -146,7 +167,7 @@ public final class DefaultReplicatedLog<T>
 	private void start(LogSubscription<T> subscription, Replica running) {
 		if (!subscription.isClosed()) {
 			running.events().add(subscription);
-			subscription.start(running.view());
+			this.subscriptions.start(subscription, running.view());
 		}
 	}
 
@@ -286,16 +307,27 @@ public final class DefaultReplicatedLog<T>
 		if (from < 0) {
 			throw new IllegalArgumentException("An index must not be negative: " + from);
 		}
-		LogSubscription<T> subscription = new LogSubscription<>(name(), from, listener, options, this.mapper,
-				this::readBarrier, this::ended, this.threads);
+		FollowedLog<T> log = new FollowedLog<>(name(), this.mapper, this::readBarrier, this::ended, this.threads);
 		synchronized (this.life) {
+			LogSubscription<T> subscription = this.subscriptions.add(log, from, listener, options);
 			begin(subscription);
+			return subscription;
 		}
-		return subscription;
+	}
+
+	@Override
+	public Subscription watch(@Nullable String position, Watcher<T> watcher, FollowOptions options) {
+		Watch<T> watch = new Watch<>(position, watcher);
+		return follow(watch.from(), watch,
+				Subscriptions.named(options.isState() ? options : options.inBackground(), watcher));
+	}
+
+	@Override
+	public String position(long index) {
+		return new History(view()).position(index);
 	}
 
 	private void begin(LogSubscription<T> subscription) {
-		this.subscriptions.add(subscription);
 		Replica running = replica();
 		if (running != null) {
 			try {
@@ -333,6 +365,9 @@ public final class DefaultReplicatedLog<T>
 		}
 		ReplicaStatus now = running.view().status();
 		this.gate.tick(now);
+		if (now.connectivity().leader()) {
+			this.subscriptions.checkLength(this::readBarrier);
+		}
 		long from = now.full() ? Long.MAX_VALUE : this.subscriptions.keptFrom(now.indexes().decided(), limit);
 		if (this.keptFrom.getAndSet(from) != from) {
 			running.command((core) -> core.keepFrom(from));
@@ -427,6 +462,11 @@ public final class DefaultReplicatedLog<T>
 	 */
 	public CompletableFuture<Boolean> renew(NodeId from) {
 		return ask((running) -> running.compactions().renew(from));
+	}
+
+	/** Returns whether entries have expired, or will. */
+	public boolean expires() {
+		return this.type.snapshots() == null && (retention() != null || Retention.mayHaveExpired(indexes()));
 	}
 
 	/** Opens the snapshot that the log begins with, if it does. */

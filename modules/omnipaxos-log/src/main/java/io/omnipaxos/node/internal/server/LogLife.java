@@ -4,6 +4,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.log.Retention;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class LogLife {
 	boolean abandoned;
 
 	volatile @Nullable RegularSnapshots snapshots;
+
+	volatile @Nullable Retention retention;
 
 	volatile Release.Source releases = () -> Release.PREVIOUS;
 

@@ -36,6 +36,7 @@ import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaEvents;
 import io.omnipaxos.node.internal.log.ReplicaStops;
+import io.omnipaxos.node.internal.log.Retention;
 import io.omnipaxos.node.internal.log.SnapshotSource;
 import io.omnipaxos.node.internal.members.FirstPromise;
 import io.omnipaxos.node.internal.members.MemberChanges;
@@ -375,7 +376,7 @@ public final class NodeRuntime implements TransportHandler {
 				OmniPaxosConfig settings = new OmniPaxosConfig(this.config.cluster(),
 						CacheShare.limit(log.config().server(), this.logs.size(), Runtime.getRuntime().maxMemory()));
 				OmniPaxosConfig config = beginnings.configOf(settings, Objects.requireNonNull(stored.get(log)));
-				opened.put(log.name(), LogBeginnings.opening(stored, () -> open(log.type(), config, storage)));
+				opened.put(log.name(), LogBeginnings.opening(stored, () -> open(log, config, storage)));
 				// From now on, the replica closes it.
 				storages.remove(log);
 			}
@@ -386,14 +387,17 @@ public final class NodeRuntime implements TransportHandler {
 		}
 	}
 
-	private Replica open(EntryType<?> type, OmniPaxosConfig config, Storage opened) {
+	private Replica open(DefaultReplicatedLog<?> log, OmniPaxosConfig config, Storage opened) {
+		EntryType<?> type = log.type();
+		Retention retention = log.retention();
 		TypeCheck.check(type, opened, config.cluster().peersOf(config.server().pid()).isEmpty());
 		ReplicaEvents events = new ReplicaEvents(type.name(), this.listeners,
 				new ForgetfulTrim(this.storage.storageId(), config.cluster().nodes().size()), this.transport::names);
 		if (this.fixedVoters != null && config.cluster().nodes().size() == 1) {
 			events.hideElections();
 		}
-		return new Replica(config, opened, this.storage.storageId(), SnapshotSource.of(type), this.snapshots,
+		return new Replica(config, opened, this.storage.storageId(),
+				(retention != null) ? retention.snapshots() : SnapshotSource.of(type), this.snapshots,
 				new Outbound(type.name(), this.transport), events, new Pulse(tolerance()));
 	}
 

@@ -91,7 +91,7 @@ public final class StateRules {
 	 * @param room bytes that its entries may take
 	 */
 	List<Runnable> stepsOf(DefaultReplicatedLog<?> log, long room, boolean inMemory) {
-		LongSupplier interval = RegularSnapshots.every(log.type(), this.every);
+		LongSupplier interval = RegularSnapshots.every(log.type(), this.every, log.retention());
 		if (interval == null) {
 			return List.of();
 		}
@@ -100,7 +100,7 @@ public final class StateRules {
 		if (keeper != null) {
 			replica.compactions().refuseTrims("its replicated state is loaded from it");
 		}
-		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room,
+		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room, this.every == null,
 				(this.every == null) ? keeper : null, () -> keeper == null || isResponsible(log));
 		log.takes(regular);
 		return (keeper == null) ? List.of(regular::tick) : List.of(regular::tick,

@@ -25,7 +25,7 @@ public final class TrimCheck {
 					+ " operation 'snapshot' instead, which shortens the log and keeps the data")
 				.formatted(log.name(), index));
 		}
-		if (log.indexes().hasSnapshot()) {
+		if (log.indexes().hasSnapshot() && !own.expires()) {
 			return Optional.of("A trim would delete the snapshot of %s. Give the log its snapshotter again, and use the"
 				.formatted(log.name()) + " operation 'snapshot' instead");
 		}

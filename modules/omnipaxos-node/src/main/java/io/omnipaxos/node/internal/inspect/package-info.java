@@ -1,6 +1,6 @@
 /**
- * What the endpoint and the console are told about locks, effects and trims. It is not
- * part of the API.
+ * What the endpoint, the console and projections are told about locks, effects and plain
+ * logs. It is not part of the API.
  */
 @NullMarked
 package io.omnipaxos.node.internal.inspect;

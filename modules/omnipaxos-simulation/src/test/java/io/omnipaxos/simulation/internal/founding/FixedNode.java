@@ -38,6 +38,10 @@ final class FixedNode {
 
 	static final EntryType<String> ADDED = EntryType.of(String.class).named("basket");
 
+	static final EntryType<String> EVENTS = EntryType.of(String.class).named("events");
+
+	static final int RETAINED = 60;
+
 	private final Platform platform;
 
 	private final OmniPaxosConfig config;
@@ -80,6 +84,9 @@ final class FixedNode {
 			OmniPaxosNode.Builder builder = OmniPaxosNode.builder(this.config).tickInterval(Duration.ofMillis(100));
 			LOGS.forEach(builder::log);
 			this.added.forEach(builder::log);
+			if (this.added.contains(EVENTS)) {
+				builder.retain(EVENTS.name(), RETAINED);
+			}
 			OmniPaxosNode created = builder.storage(storage()).transport(transport()).build();
 			created.start();
 			this.node = created;

@@ -20,7 +20,8 @@ final class BackupFormat {
 
 	/**
 	 * Begins a log: its name, the index of its first entry, and the base and size of its
-	 * snapshot, or -1 and 0.
+	 * snapshot, or -1 and 0. The rest is the session table at that index, if it is known,
+	 * as the node, session and number of each proposal.
 	 */
 	static final int LOG = 2;
 

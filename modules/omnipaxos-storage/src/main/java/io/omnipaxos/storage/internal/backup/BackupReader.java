@@ -11,11 +11,16 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
+import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
@@ -103,13 +108,13 @@ public final class BackupReader {
 	}
 
 	private void readLog(LogSink sink) throws IOException {
-		DataInput fields = fields(BackupFormat.LOG);
+		DataInputStream fields = fields(BackupFormat.LOG);
 		String name = fields.readUTF();
 		long index = fields.readLong();
 		long base = fields.readLong();
 		long missing = fields.readLong();
 		sink.begin(new LogStart(name, index,
-				(base >= 0) ? new StoredSnapshot(new SnapshotId(base, index), missing) : null));
+				(base >= 0) ? new StoredSnapshot(new SnapshotId(base, index), missing) : null, 0, sessions(fields)));
 		for (next(); this.kind == BackupFormat.SNAPSHOT; next()) {
 			missing -= this.content.length;
 			sink.snapshot(Payload.of(this.content));
@@ -127,6 +132,14 @@ public final class BackupReader {
 		sink.end();
 	}
 
+	private static SessionTable sessions(DataInputStream rest) throws IOException {
+		List<ProposalId> last = new ArrayList<>();
+		while (rest.available() > 0) {
+			last.add(new ProposalId(new NodeId(rest.readLong()), rest.readLong(), rest.readLong()));
+		}
+		return new SessionTable(last);
+	}
+
 	private void next() throws IOException {
 		this.kind = this.checked.readUnsignedByte();
 		int length = this.checked.readInt();
@@ -140,7 +153,7 @@ public final class BackupReader {
 		require(this.unchecked.readInt() == (int) this.checksum.getValue(), "a checksum is wrong");
 	}
 
-	private DataInput fields(int expected) {
+	private DataInputStream fields(int expected) {
 		require(this.kind == expected, "it has a record of kind %s instead of %s".formatted(this.kind, expected));
 		return new DataInputStream(new ByteArrayInputStream(this.content));
 	}

@@ -12,6 +12,7 @@ import java.util.zip.CheckedOutputStream;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.EntryBlock;
@@ -61,6 +62,11 @@ public final class BackupWriter implements LogSink {
 			content.writeLong(log.index());
 			content.writeLong((snapshot != null) ? snapshot.id().base() : -1);
 			content.writeLong((snapshot != null) ? snapshot.size() : 0);
+			for (ProposalId id : log.sessions().last()) {
+				content.writeLong(id.pid().value());
+				content.writeLong(id.session());
+				content.writeLong(id.seq());
+			}
 		}));
 		this.next = log.index();
 		this.table.begin(log);

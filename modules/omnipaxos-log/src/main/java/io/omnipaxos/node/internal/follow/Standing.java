@@ -1,0 +1,15 @@
+package io.omnipaxos.node.internal.follow;
+
+/** What the failure of a listener means for the health of its node, the gravest first. */
+enum Standing {
+
+	/** The node answers from what the listener builds, and is down without it. */
+	STATE,
+
+	/** The listener runs as long as the application, so operators have to know. */
+	SERVICE,
+
+	/** The listener was added for a client or a task, so its failure is only logged. */
+	GUEST
+
+}

@@ -1,0 +1,33 @@
+package io.omnipaxos.node.internal.inspect;
+
+import java.util.List;
+
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+
+/**
+ * What projections and health have to know about a plain log, which may also be a mock.
+ */
+public final class PlainLogs {
+
+	private PlainLogs() {
+	}
+
+	/** Returns whether the log drops old entries by itself, or has done so. */
+	public static boolean hasRetention(ReplicatedLog<?> log) {
+		return log instanceof DefaultReplicatedLog<?> own && (own.retention() != null || own.expires());
+	}
+
+	/** Returns whether no snapshot keeps what it drops. */
+	public static boolean expires(ReplicatedLog<?> log) {
+		return log instanceof DefaultReplicatedLog<?> own && own.expires();
+	}
+
+	/** Returns its subscriptions, without those of clients and tasks that have ended. */
+	public static List<SubscriptionStatus> subscriptionsForHealth(ReplicatedLog<?> log) {
+		return (log instanceof DefaultReplicatedLog<?> own) ? own.followers().statusesForHealth(log.indexes().decided())
+				: log.subscriptions();
+	}
+
+}
