@@ -11,31 +11,44 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
-import io.omnipaxos.test.internal.DatabaseServer;
 import io.omnipaxos.test.FreePorts;
+import io.omnipaxos.test.internal.DatabaseServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-/** A process of the {@link Shop}. */
+/** A process of an application, by default of the {@link Shop}. */
 final class Instance implements AutoCloseable {
 
 	private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-	private final int port = FreePorts.take();
+	private final int port;
+
+	private final Class<?> application;
 
 	private final Path output;
 
 	private final Process process;
 
 	Instance(Path output, List<String> settings) throws IOException {
+		this(Shop.class, FreePorts.take(), output,
+				Stream
+					.concat(Stream.of("--spring.application.name=shop", "--omnipaxos.cluster.discovery=database"),
+							settings.stream())
+					.toList());
+	}
+
+	Instance(Class<?> application, int port, Path output, List<String> settings) throws IOException {
+		this.application = application;
+		this.port = port;
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
 						"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-						Shop.class.getName(), "--server.address=127.0.0.1", "--server.port=" + this.port,
-						"--spring.application.name=shop", "--omnipaxos.cluster.discovery=database"));
+						"-Dserver.address=127.0.0.1", "-Dserver.port=" + port, application.getName()));
 		command.addAll(settings);
 		this.output = output;
 		this.process = new ProcessBuilder(command).directory(output.getParent().toFile())
@@ -48,7 +61,13 @@ final class Instance implements AutoCloseable {
 	void awaitStart() {
 		await().atMost(Duration.ofMinutes(5))
 			.failFast(() -> assertThat(this.process.isAlive()).as(this::output).isTrue())
-			.until(() -> output().contains("Started Shop"));
+			.until(() -> output().contains("Started " + this.application.getSimpleName()));
+	}
+
+	/** Waits for the successful end of a command. */
+	void awaitSuccess() {
+		assertThat(this.process.onExit()).succeedsWithin(Duration.ofMinutes(5));
+		assertThat(this.process.exitValue()).as(this::output).isZero();
 	}
 
 	String output() {
@@ -64,6 +83,15 @@ final class Instance implements AutoCloseable {
 	CompletableFuture<Boolean> post(String path, Duration patience) {
 		return send(request(path, patience).POST(HttpRequest.BodyPublishers.noBody()))
 			.handle((response, failure) -> failure == null && response.statusCode() == 200);
+	}
+
+	/** Returns the answer to a request, if it succeeds within some time. */
+	Optional<String> tryGet(String path, Duration patience) {
+		return send(request(path, patience))
+			.handle((response, failure) -> Optional.ofNullable(response)
+				.filter((answer) -> answer.statusCode() == 200)
+				.map(HttpResponse::body))
+			.join();
 	}
 
 	String get(String path) {

@@ -1,0 +1,7 @@
+package com.example.settings;
+
+import org.springframework.data.repository.CrudRepository;
+
+interface Settings extends CrudRepository<Setting, String> {
+
+}

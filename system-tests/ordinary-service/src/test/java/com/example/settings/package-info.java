@@ -1,0 +1,4 @@
+@NullMarked
+package com.example.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,1 @@
+CREATE TABLE setting (name VARCHAR(50) PRIMARY KEY, content VARCHAR(50) NOT NULL);
