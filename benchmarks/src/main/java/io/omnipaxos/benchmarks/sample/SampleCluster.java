@@ -35,11 +35,23 @@ final class SampleCluster implements AutoCloseable {
 
 	private final Thread killer = new Thread(() -> this.nodes.forEach(SampleNode::kill));
 
+	private final String probe;
+
 	SampleCluster(Path jar, Path directory, String... settings) throws IOException, InterruptedException {
+		this(List.of("-jar", jar.toString()), "/actuator/health", directory, settings);
+	}
+
+	/**
+	 * Starts another application that takes the arguments of the sample.
+	 * @param probe path that answers with 200 once a node is up to date
+	 */
+	SampleCluster(List<String> program, String probe, Path directory, String... settings)
+			throws IOException, InterruptedException {
+		this.probe = probe;
 		Runtime.getRuntime().addShutdownHook(this.killer);
 		List<Integer> ports = FreePorts.take(SIZE);
 		for (int pid = 1; pid <= SIZE; pid++) {
-			this.nodes.add(new SampleNode(pid, ports, jar, directory, settings));
+			this.nodes.add(new SampleNode(pid, ports, program, directory, settings));
 		}
 		awaitHealthy();
 	}
@@ -53,7 +65,7 @@ final class SampleCluster implements AutoCloseable {
 		for (SampleNode node : this.nodes) {
 			await("Not healthy: " + node.url(), () -> {
 				node.checkAlive();
-				return get(node, "/actuator/health").statusCode() == 200;
+				return get(node, this.probe).statusCode() == 200;
 			});
 		}
 	}

@@ -22,12 +22,14 @@ final class SampleNode implements AutoCloseable {
 
 	private Process process;
 
-	SampleNode(int pid, List<Integer> ports, Path jar, Path directory, String... settings) throws IOException {
+	SampleNode(int pid, List<Integer> ports, List<String> program, Path directory, String... settings)
+			throws IOException {
 		this.port = ports.get(pid - 1);
 		this.output = directory.resolve("node-%s.txt".formatted(pid));
 		this.command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-jar",
-						jar.toString(), "--node=" + pid, "--server.port=" + this.port, "--kv.data-dir=" + directory));
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m"));
+		this.command.addAll(program);
+		this.command.addAll(List.of("--node=" + pid, "--server.port=" + this.port, "--kv.data-dir=" + directory));
 		for (int peer = 1; peer <= ports.size(); peer++) {
 			this.command
 				.add("--omnipaxos.peers.%s=http://%s:%s".formatted(peer, SampleCluster.HOST, ports.get(peer - 1)));

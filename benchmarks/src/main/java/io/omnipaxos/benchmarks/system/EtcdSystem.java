@@ -1,10 +1,6 @@
 package io.omnipaxos.benchmarks.system;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -32,12 +28,6 @@ import org.springframework.util.FileSystemUtils;
 final class EtcdSystem implements ReplicatedSystem {
 
 	private static final int CLIENTS = 1;
-
-	private static final byte[] KEY = { 'k' };
-
-	private static final MethodDescriptor<byte[], byte[]> PUT = method("etcdserverpb.KV/Put");
-
-	private static final MethodDescriptor<byte[], byte[]> RANGE = method("etcdserverpb.KV/Range");
 
 	private final NodeSettings settings;
 
@@ -97,13 +87,6 @@ final class EtcdSystem implements ReplicatedSystem {
 		return "http://%s:%s".formatted(NodeSettings.HOST, port);
 	}
 
-	private static MethodDescriptor<byte[], byte[]> method(String name) {
-		return MethodDescriptor.newBuilder(new Bytes(), new Bytes())
-			.setType(MethodDescriptor.MethodType.UNARY)
-			.setFullMethodName(name)
-			.build();
-	}
-
 	@Override
 	public boolean leads() {
 		try {
@@ -122,15 +105,12 @@ final class EtcdSystem implements ReplicatedSystem {
 
 	@Override
 	public void append(byte[] entry, Completion completion) {
-		call(PUT, putRequest(entry), completion);
+		call(EtcdProtocol.PUT, EtcdProtocol.put(entry), completion);
 	}
 
-	/** A {@code RangeRequest} with only field 1 = key is linearizable. */
 	@Override
 	public void read(Completion completion) {
-		ByteArrayOutputStream request = new ByteArrayOutputStream();
-		writeField(request, 1, KEY);
-		call(RANGE, request.toByteArray(), completion);
+		call(EtcdProtocol.RANGE, EtcdProtocol.range(), completion);
 	}
 
 	private void call(MethodDescriptor<byte[], byte[]> method, byte[] request, Completion completion) {
@@ -154,28 +134,6 @@ final class EtcdSystem implements ReplicatedSystem {
 				});
 	}
 
-	/**
-	 * Returns a {@code PutRequest} in the binary format of Protocol Buffers, with the
-	 * fields 1 = key and 2 = value.
-	 */
-	private static byte[] putRequest(byte[] value) {
-		ByteArrayOutputStream request = new ByteArrayOutputStream(value.length + 16);
-		writeField(request, 1, KEY);
-		writeField(request, 2, value);
-		return request.toByteArray();
-	}
-
-	private static void writeField(ByteArrayOutputStream to, int number, byte[] content) {
-		to.write(number << 3 | 2);
-		int length = content.length;
-		while (length >= 0x80) {
-			to.write(length & 0x7f | 0x80);
-			length >>>= 7;
-		}
-		to.write(length);
-		to.writeBytes(content);
-	}
-
 	@Override
 	public void close() throws IOException {
 		this.channel.shutdownNow();
@@ -190,26 +148,6 @@ final class EtcdSystem implements ReplicatedSystem {
 			Thread.currentThread().interrupt();
 		}
 		FileSystemUtils.deleteRecursively(this.data);
-	}
-
-	/** Passes on messages that are already encoded. */
-	private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
-
-		@Override
-		public InputStream stream(byte[] value) {
-			return new ByteArrayInputStream(value);
-		}
-
-		@Override
-		public byte[] parse(InputStream stream) {
-			try {
-				return stream.readAllBytes();
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
-		}
-
 	}
 
 }

@@ -1,0 +1,181 @@
+package io.omnipaxos.benchmarks.sample;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Measures consistent SQL reads and the delay of watches, next to the reads and watches
+ * of etcd. The clients are spread over three nodes, and the two systems take turns.
+ */
+public final class ServiceBenchmark {
+
+	private static final int ROUNDS = 3;
+
+	private static final int READERS = 64;
+
+	private static final int WATCHERS = 1000;
+
+	/** A round of watches has to end before the sample ends its streams. */
+	private static final int MAX_SECONDS = 30;
+
+	private final int seconds;
+
+	private final int warmUpRounds;
+
+	private ServiceBenchmark(int seconds, int warmUpRounds) {
+		this.seconds = seconds;
+		this.warmUpRounds = warmUpRounds;
+	}
+
+	/**
+	 * The arguments are the seconds of a round, by default 10, and the rounds before the
+	 * measured ones, by default 12.
+	 */
+	public static void main(String[] args) throws Exception {
+		int seconds = (args.length > 0) ? Integer.parseInt(args[0]) : 10;
+		if (seconds < 1 || seconds > MAX_SECONDS || !EtcdServers.areInstalled()) {
+			throw new IllegalArgumentException(
+					"This needs etcd on the PATH, and rounds of 1 to %s seconds".formatted(MAX_SECONDS));
+		}
+		System.setProperty("http.maxConnections", String.valueOf(READERS));
+		new ServiceBenchmark(seconds, (args.length > 1) ? Integer.parseInt(args[1]) : 12).run();
+	}
+
+	private void run() throws Exception {
+		Path directory = Files.createTempDirectory(
+				Files.createDirectories(Path.of("benchmarks/target/clusters").toAbsolutePath()), "service-");
+		System.out.println("| | system | a second | p50 ms | p99 ms |");
+		System.out.println("|---|---|--:|--:|--:|");
+		try (EtcdServers servers = new EtcdServers(directory)) {
+			Store etcd = new Store("etcd", servers.urls(), EtcdStoreClient::new);
+			List<String> program = List.of("-cp", System.getProperty("java.class.path"), SqlStore.class.getName());
+			try (SampleCluster sql = new SampleCluster(program, "/kv/answer",
+					Files.createDirectory(directory.resolve("sql")))) {
+				compare(READERS + " readers", Store.of(sql), etcd, this.warmUpRounds,
+						(clients) -> reads(clients, READERS));
+				compare("1 reader", Store.of(sql), etcd, 0, (clients) -> reads(clients, 1));
+			}
+			try (SampleCluster sample = new SampleCluster(RestBenchmark.JAR,
+					Files.createDirectory(directory.resolve("sample")), "--omnipaxos.storage.jdbc.journal=true")) {
+				compare(WATCHERS + " watchers", Store.of(sample), etcd, this.warmUpRounds / 2, this::watches);
+			}
+		}
+	}
+
+	private void compare(String what, Store ours, Store etcd, int warmUp, Load load) throws Exception {
+		for (int round = 0; round < warmUp; round++) {
+			ours.measure(load);
+			// Only the client of etcd has to be compiled.
+			if (round % 3 == 0) {
+				etcd.measure(load);
+			}
+		}
+		for (int round = 0; round < ROUNDS; round++) {
+			for (Store store : List.of(ours, etcd)) {
+				Histogram nanos = store.measure(load);
+				System.out.printf(Locale.ROOT, "| %s | %s | %,d | %.2f | %.2f |%n", what, store.name(),
+						nanos.getTotalCount() / this.seconds, nanos.getValueAtPercentile(50) / 1e6,
+						nanos.getValueAtPercentile(99) / 1e6);
+			}
+		}
+	}
+
+	/** Each reader asks the nodes in turn. */
+	private Histogram reads(List<StoreClient> clients, int readers) throws Exception {
+		clients.get(0).write();
+		Histogram latencies = new ConcurrentHistogram(2);
+		long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.seconds);
+		Callable<Histogram> reader = () -> {
+			for (int turn = 0; System.nanoTime() - end < 0; turn++) {
+				long began = System.nanoTime();
+				clients.get(turn % clients.size()).read();
+				latencies.recordValue(System.nanoTime() - began);
+			}
+			return latencies;
+		};
+		ExecutorService threads = Executors.newFixedThreadPool(readers);
+		try {
+			for (Future<Histogram> done : threads.invokeAll(Collections.nCopies(readers, reader))) {
+				done.get();
+			}
+			return latencies;
+		}
+		finally {
+			threads.shutdown();
+		}
+	}
+
+	/** The delay lasts from the request of a write until a watcher has it. */
+	private Histogram watches(List<StoreClient> clients) throws Exception {
+		Histogram delays = new ConcurrentHistogram(2);
+		AtomicLong began = new AtomicLong();
+		Semaphore arrivals = new Semaphore(0);
+		for (int i = 0; i < WATCHERS; i++) {
+			clients.get(i % clients.size()).watch(() -> {
+				delays.recordValue(System.nanoTime() - began.get());
+				arrivals.release();
+			});
+		}
+		// The first writes also end the streams of the previous round.
+		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+		for (int turn = -10; System.nanoTime() - end < 0; turn++) {
+			if (turn == 0) {
+				delays.reset();
+				end = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.seconds);
+			}
+			began.set(System.nanoTime());
+			clients.get(Math.floorMod(turn, clients.size())).write();
+			if (!arrivals.tryAcquire(WATCHERS, 1, TimeUnit.MINUTES)) {
+				throw new IllegalStateException(
+						"A write has only reached %s watchers".formatted(arrivals.availablePermits()));
+			}
+		}
+		return delays;
+	}
+
+	private interface Load {
+
+		Histogram run(List<StoreClient> clients) throws Exception;
+
+	}
+
+	private interface Connector {
+
+		StoreClient connect(String url) throws IOException;
+
+	}
+
+	private record Store(String name, List<String> urls, Connector connector) {
+
+		static Store of(SampleCluster cluster) {
+			AtomicReference<String> lastId = new AtomicReference<>("");
+			return new Store("OmniPaxos", cluster.nodes().stream().map(SampleNode::url).toList(),
+					(url) -> new HttpStoreClient(url, lastId));
+		}
+
+		Histogram measure(Load load) throws Exception {
+			try (StoreClient first = this.connector.connect(this.urls.get(0));
+					StoreClient second = this.connector.connect(this.urls.get(1));
+					StoreClient third = this.connector.connect(this.urls.get(2))) {
+				return load.run(List.of(first, second, third));
+			}
+		}
+
+	}
+
+}

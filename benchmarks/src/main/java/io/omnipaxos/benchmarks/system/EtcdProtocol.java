@@ -1,0 +1,84 @@
+package io.omnipaxos.benchmarks.system;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+
+/**
+ * The calls of etcd for one key, with requests in the binary format of Protocol Buffers.
+ */
+public final class EtcdProtocol {
+
+	public static final MethodDescriptor<byte[], byte[]> PUT = method("KV/Put", MethodType.UNARY);
+
+	public static final MethodDescriptor<byte[], byte[]> RANGE = method("KV/Range", MethodType.UNARY);
+
+	public static final MethodDescriptor<byte[], byte[]> WATCH = method("Watch/Watch", MethodType.BIDI_STREAMING);
+
+	private static final byte[] KEY = { 'k' };
+
+	private EtcdProtocol() {
+	}
+
+	private static MethodDescriptor<byte[], byte[]> method(String name, MethodType type) {
+		return MethodDescriptor.newBuilder(new Bytes(), new Bytes())
+			.setType(type)
+			.setFullMethodName("etcdserverpb." + name)
+			.build();
+	}
+
+	public static byte[] put(byte[] value) {
+		return message(KEY, value);
+	}
+
+	/** A {@code RangeRequest} with only a key is linearizable. */
+	public static byte[] range() {
+		return message(KEY);
+	}
+
+	public static byte[] watch() {
+		return message(message(KEY));
+	}
+
+	/** Numbers the fields from 1. */
+	private static byte[] message(byte[]... fields) {
+		ByteArrayOutputStream message = new ByteArrayOutputStream(fields[fields.length - 1].length + 16);
+		for (int i = 0; i < fields.length; i++) {
+			message.write(((i + 1) << 3) | 2);
+			int length = fields[i].length;
+			while (length >= 0x80) {
+				message.write((length & 0x7f) | 0x80);
+				length >>>= 7;
+			}
+			message.write(length);
+			message.writeBytes(fields[i]);
+		}
+		return message.toByteArray();
+	}
+
+	/** Passes on messages that are already encoded. */
+	private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+
+		@Override
+		public InputStream stream(byte[] value) {
+			return new ByteArrayInputStream(value);
+		}
+
+		@Override
+		public byte[] parse(InputStream stream) {
+			try {
+				return stream.readAllBytes();
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		}
+
+	}
+
+}
