@@ -96,11 +96,18 @@ class LogTutorialsIT {
 				.containsPattern("\\[\\{\"index\":[1-9]\\d*},")
 				.contains("{\"page\":\"page-401\"}");
 			terminal.stopAll();
-			for (Command command : Manual.typed(Reader.KEEPER, "docs/log/restore-h2.md")) {
+			List<Command> commands = Manual.typed(Reader.KEEPER, "docs/log/restore-h2.md");
+			for (Command command : commands) {
 				if (command.text().startsWith("mv ")) {
 					terminal.stopAll();
 				}
 				type(terminal, command);
+				if (command.text().contains("omnipaxos restore")) {
+					commands.stream()
+						.map(Command::text)
+						.filter((text) -> text.contains("server.pid"))
+						.forEach(terminal::type);
+				}
 			}
 			assertThat(terminal.type("curl http://127.0.0.1:8083/total")).contains("\"sum\":44");
 		}
