@@ -38,11 +38,29 @@ record ConsistentReads(String name, Source source, Subscription subscription, Po
 		long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
 		long length = answerOf(this.source.log().readBarrier(), deadline, () -> noQuorum(timeout));
 		if (this.subscription.position() < length) {
-			this.source.standby().hurryUntil(length);
+			this.source.projector().standby().hurryUntil(length);
 			answerOf(this.subscription.reached(length), deadline, () -> behind(timeout));
 		}
-		else if (length == 0 && hasRowsOfEarlierLog()) {
+		try {
+			checkTables(length);
+		}
+		catch (PositionUnavailableException ex) {
+			throw new SubscriptionEndedException(
+					"The tables of the projection %s can't be checked".formatted(this.name), ex);
+		}
+	}
+
+	private void checkTables(long length) {
+		if (length == 0 && hasRowsOfEarlierLog()) {
 			throw notCurrent("its tables are of an earlier log, and it starts over at the first entry of this one");
+		}
+		String gap = this.source.projector().gap().find();
+		if (gap != null) {
+			throw notCurrent(
+					("it began after its first events were compacted. To fill its tables, stop the application, add a method"
+							+ " with @StartOver, and run: %s. To accept them as they are, run: %s")
+						.formatted(Continuation.deleting(gap, this.positions.read(this.source.owner()).key()),
+								Continuation.deleting(gap)));
 		}
 	}
 
@@ -103,6 +121,11 @@ record ConsistentReads(String name, Source source, Subscription subscription, Po
 			return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
 		}
 		catch (ExecutionException ex) {
+			SubscriptionStatus status = this.subscription.status();
+			if (ex.getCause() instanceof SubscriptionEndedException
+					&& status.condition() == SubscriptionStatus.Condition.PAUSED) {
+				throw notCurrent("an operator has paused it");
+			}
 			throw (ex.getCause() instanceof RuntimeException refusal) ? refusal : new IllegalStateException(ex);
 		}
 		catch (TimeoutException ex) {

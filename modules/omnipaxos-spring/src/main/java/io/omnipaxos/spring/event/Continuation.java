@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.omnipaxos.node.internal.backup.RestoredLogs;
 
@@ -107,6 +109,13 @@ record Continuation(Source source, String identity, long length, long restored) 
 	/** Returns the same statement, for a position that may be in this log. */
 	static String forgettingOnce(Position found) {
 		return "DELETE FROM omnipaxos_projection WHERE " + unchanged(found);
+	}
+
+	/** Returns the statement that deletes some rows. */
+	static String deleting(String... keys) {
+		return Stream.of(keys)
+			.map(Continuation::quoted)
+			.collect(Collectors.joining(", ", "DELETE FROM omnipaxos_projection WHERE name IN (", ")"));
 	}
 
 	/**

@@ -117,8 +117,8 @@ final class LogEvents<T> implements LogListener<T>, Source {
 	}
 
 	@Override
-	public Standby standby() {
-		return this.projector.standby();
+	public Projector projector() {
+		return this.projector;
 	}
 
 	@Override

@@ -95,6 +95,11 @@ final class PositionTable {
 			.toList();
 	}
 
+	boolean has(String key) {
+		prepare();
+		return !query(" WHERE name = ?", key).isEmpty();
+	}
+
 	/** Only the first time: if a table disappears later, it may be restored. */
 	private synchronized void prepare() {
 		if (this.prepared) {

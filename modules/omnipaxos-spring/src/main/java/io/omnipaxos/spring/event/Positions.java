@@ -115,6 +115,10 @@ final class Positions {
 		return run(UNREADABLE, this.table::namesakes);
 	}
 
+	boolean exists(String key) {
+		return run(UNREADABLE, () -> this.table.has(key));
+	}
+
 	/** Returns whether the last read has found a position. */
 	boolean wasFound() {
 		return this.found;

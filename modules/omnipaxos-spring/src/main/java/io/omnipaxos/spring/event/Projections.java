@@ -177,8 +177,8 @@ public final class Projections implements SmartLifecycle {
 	 * @param projection {@linkplain Projection#name() name} of the projection
 	 * @param timeout longest wait
 	 * @throws NoQuorumException if this node does not reach a majority in time
-	 * @throws SubscriptionEndedException if the projection is not running, or does not
-	 * catch up in time. The message has the reason
+	 * @throws SubscriptionEndedException if the projection is not running, lacks its
+	 * first events, or does not catch up in time. The message has the reason
 	 * @throws IllegalStateException if the caller is in a transaction of the projection's
 	 * database, holds a connection through an open entity manager, or is interrupted
 	 * @throws IllegalArgumentException if there is no such projection

@@ -43,6 +43,8 @@ final class Projector {
 
 	private final Standby standby;
 
+	private final Gap gap;
+
 	/** Position in the table, or {@code null} while it is not known. */
 	private @Nullable Position position;
 
@@ -74,6 +76,11 @@ final class Projector {
 				? new PositionCheck(settings.name(), positions, source, guard, methods.canStartOver()) : null;
 		this.owner = source.owner();
 		this.standby = new Standby(() -> source.log().indexes().decided());
+		this.gap = new Gap(positions, this.owner);
+	}
+
+	Gap gap() {
+		return this.gap;
 	}
 
 	Standby standby() {
@@ -103,6 +110,9 @@ final class Projector {
 		if (this.position != null && takesAllKept(this.position) && !needsAll(this.position)) {
 			logger.warn("The projection {} begins at index {}, so its tables lack the earlier events. A method with"
 					+ " @StartOver would fill them", this.settings.name(), first);
+			if (this.position.isNew()) {
+				this.gap.open();
+			}
 			return first;
 		}
 		this.position = null;

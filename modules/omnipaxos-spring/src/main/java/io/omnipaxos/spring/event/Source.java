@@ -21,8 +21,8 @@ interface Source {
 	/** Returns the log to which the positions refer. */
 	ReplicatedLog<?> log();
 
-	/** Returns what leaves the projection to another instance. */
-	Standby standby();
+	/** Returns what passes its events to the projection. */
+	Projector projector();
 
 	/**
 	 * Returns whether the log drops old entries by itself, so that none may be skipped

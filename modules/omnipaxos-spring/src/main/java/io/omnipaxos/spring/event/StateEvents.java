@@ -52,8 +52,8 @@ final class StateEvents implements EventsListener<Object>, Source {
 	}
 
 	@Override
-	public Standby standby() {
-		return this.projector.standby();
+	public Projector projector() {
+		return this.projector;
 	}
 
 	@Override

@@ -97,6 +97,31 @@ class ConsistentReadsTests {
 	}
 
 	@Test
+	void tablesThatLackCompactedEntriesAreNotConfirmedUntilAnOperatorAcceptsThem() {
+		MemoryStorageFactory storage = new MemoryStorageFactory();
+		DataSource database = ProjectingApplication.database("late");
+		try (ProjectingApplication without = new ProjectingApplication(storage, database)) {
+			without.orders().append(new Order("compacted", 1)).join();
+			without.orders().snapshot(true).join();
+			without.orders().append(new Order("kept", 1)).join();
+		}
+		try (ProjectingApplication first = new ProjectingApplication(storage, database, OfLog.class)) {
+			assertThat(refusal(first)).contains("@StartOver");
+		}
+		try (ProjectingApplication restarted = new ProjectingApplication(storage, database, OfLog.class)) {
+			assertThat(new JdbcTemplate(database).update(refusal(restarted).replaceFirst(".*run: ", ""))).isOne();
+			restarted.bean(Projections.class).catchUp("log", Patience.LIMIT);
+		}
+	}
+
+	private static String refusal(ProjectingApplication application) {
+		return assertThatExceptionOfType(SubscriptionEndedException.class)
+			.isThrownBy(() -> application.bean(Projections.class).catchUp("log", Patience.LIMIT))
+			.actual()
+			.getMessage();
+	}
+
+	@Test
 	void aCallInATransactionOrWithAWrongNameIsRefusedAtOnce() {
 		TransactionTemplate transactions = new TransactionTemplate(
 				this.nodes.get(0).bean(PlatformTransactionManager.class));
