@@ -109,9 +109,10 @@ public final class FollowOptions {
 	 * hangs for more than three times the node's {@linkplain ManagedNode#tolerance()
 	 * tolerance}. This is the opposite of {@link #inBackground()}.
 	 * <p>
-	 * Without either option, a listener is the node's state if the application's start
-	 * lets it follow from index 0. The start is what the thread that has built the node
-	 * does until the application is ready.
+	 * Without either option, a listener that the application's start lets follow from
+	 * index 0 is the node's state during its replay, and once it has been
+	 * {@linkplain Subscription#read(java.util.function.Supplier) queried}. The start is
+	 * what the thread that has built the node does until the application is ready.
 	 */
 	public FollowOptions asState() {
 		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, Purpose.STATE);

@@ -155,7 +155,7 @@ public interface ReplicatedLog<T> {
 	 * written it, the subscription waits for the upgrade. If the listener throws an
 	 * exception, the subscription ends.
 	 * <p>
-	 * A listener that the application's start lets follow from index 0 is
+	 * A listener that the application's start lets follow from index 0 may be
 	 * {@linkplain FollowOptions#asState() the node's state}. An index does not name its
 	 * log, so a listener that continues after a restart should
 	 * {@linkplain #watch(String, Watcher) watch from a position}.

@@ -57,6 +57,9 @@ final class ReplayCheck {
 	 */
 	private boolean replayed;
 
+	/** The last goal of that wait. */
+	private long replayEnd = UNKNOWN;
+
 	/** When the log was last found unhealthy, or its listeners awaited. */
 	private long awaitedAt;
 
@@ -90,6 +93,9 @@ final class ReplayCheck {
 	/** Returns the problem of a plain log's listeners or snapshots, or {@code null}. */
 	synchronized @Nullable HealthReason reason(DefaultReplicatedLog<?> log, boolean logHealthy) {
 		updateGoal(log, logHealthy);
+		if (!this.replayed) {
+			this.replayEnd = this.goal;
+		}
 		if (!this.replayed || !logHealthy) {
 			this.awaitedAt = this.clock.getAsLong();
 		}
@@ -101,7 +107,7 @@ final class ReplayCheck {
 				return HealthCode.UPGRADE_NEEDED.with("A listener waits, because " + unreadable);
 			}
 		}
-		for (SubscriptionStatus state : log.followers().ofState()) {
+		for (SubscriptionStatus state : log.followers().ofState(this.replayEnd)) {
 			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
 				return HealthCode.STATE_FAILED
 					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))

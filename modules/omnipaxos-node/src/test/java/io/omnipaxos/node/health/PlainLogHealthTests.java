@@ -144,6 +144,22 @@ class PlainLogHealthTests {
 	}
 
 	@Test
+	void aListenerThatFailsAfterItsReplayOnlyTakesTheNodeDownOnceItIsQueried() {
+		Subscription export = this.log.follow(0, (entry) -> {
+			if (entry.equals(new LogEntry.Decided<>(ENTRIES, "poison"))) {
+				fail(entry);
+			}
+		});
+		awaitUp();
+		this.log.append("poison").join();
+		assertThat(export.ended()).failsWithin(Patience.LIMIT);
+		awaitUp();
+
+		assertThat(export.read(() -> 1)).failsWithin(Patience.LIMIT);
+		awaitReason(HealthCode.STATE_FAILED, "a bug");
+	}
+
+	@Test
 	void aListenerOfAnotherThreadOrOfALaterTimeIsOnlyStateIfItSaysSo() {
 		assertThat(CompletableFuture.supplyAsync(() -> this.log.follow(0, PlainLogHealthTests::fail), DaemonThread::run)
 			.thenCompose(Subscription::ended)).failsWithin(Patience.LIMIT);

@@ -3,7 +3,7 @@ package io.omnipaxos.node.internal.follow;
 /** What the failure of a listener means for the health of its node, the gravest first. */
 enum Standing {
 
-	/** The node answers from what the listener builds, and is down without it. */
+	/** The node may answer from what the listener builds, and is then down without it. */
 	STATE,
 
 	/** The listener runs as long as the application, so operators have to know. */

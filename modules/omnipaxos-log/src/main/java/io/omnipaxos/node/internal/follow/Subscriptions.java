@@ -126,13 +126,16 @@ public final class Subscriptions<T> {
 	}
 
 	/**
-	 * Returns the progress of the listeners that are the node's state. One that waits for
-	 * a retry may only export, so it is left out unless it answers queries.
+	 * Returns the progress of the listeners that are the node's state. One that gets no
+	 * queries may be an export, whose target fails on all nodes at once. So it only
+	 * counts during its replay, and not while it waits for a retry.
+	 * @param replayEnd length of the log at the start of the application
 	 */
-	public List<SubscriptionStatus> ofState() {
+	public List<SubscriptionStatus> ofState(long replayEnd) {
 		return reports((one) -> one.standing() == Standing.STATE)
 			.filter((report) -> report.standing() == Standing.STATE)
-			.filter((report) -> report.status().condition() != Condition.WAITING || report.queried().getAsBoolean())
+			.filter((report) -> report.queried().getAsBoolean()
+					|| (report.status().position() < replayEnd && report.status().condition() != Condition.WAITING))
 			.map(Report::status)
 			.toList();
 	}
