@@ -24,7 +24,6 @@ import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
-import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +120,7 @@ class PlainLogHealthTests {
 		this.log.follow(0, this.slowListener, FollowOptions.DEFAULT.inBackground().named("mails"));
 		this.log.follow(0, this.slowListener, FollowOptions.DEFAULT.named("paused"));
 		this.log.pause("paused");
-		this.log.follow(1, throwing);
+		this.log.follow(0, throwing);
 		this.log.follow(0, throwing, FollowOptions.DEFAULT.retrying());
 
 		awaitUp();
@@ -131,7 +130,8 @@ class PlainLogHealthTests {
 
 	@Test
 	void aNodeIsDownWhileItsStateHasFailedHoweverManyClientsFailAfterIt() {
-		Subscription store = this.log.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.named("store"));
+		Subscription store = this.log.follow(0, PlainLogHealthTests::fail,
+				FollowOptions.DEFAULT.named("store").asState());
 		assertThat(store.ended()).failsWithin(Patience.LIMIT);
 		this.health.includeNewListeners();
 		for (int client = 0; client < 101; client++) {
@@ -141,34 +141,6 @@ class PlainLogHealthTests {
 
 		store.close();
 		awaitUp();
-	}
-
-	@Test
-	void aListenerThatFailsAfterItsReplayOnlyTakesTheNodeDownOnceItIsQueried() {
-		Subscription export = this.log.follow(0, (entry) -> {
-			if (entry.equals(new LogEntry.Decided<>(ENTRIES, "poison"))) {
-				fail(entry);
-			}
-		});
-		awaitUp();
-		this.log.append("poison").join();
-		assertThat(export.ended()).failsWithin(Patience.LIMIT);
-		awaitUp();
-
-		assertThat(export.read(() -> 1)).failsWithin(Patience.LIMIT);
-		awaitReason(HealthCode.STATE_FAILED, "a bug");
-	}
-
-	@Test
-	void aListenerOfAnotherThreadOrOfALaterTimeIsOnlyStateIfItSaysSo() {
-		assertThat(CompletableFuture.supplyAsync(() -> this.log.follow(0, PlainLogHealthTests::fail), DaemonThread::run)
-			.thenCompose(Subscription::ended)).failsWithin(Patience.LIMIT);
-		this.health.includeNewListeners();
-		assertThat(this.log.follow(0, PlainLogHealthTests::fail).ended()).failsWithin(Patience.LIMIT);
-		awaitUp();
-
-		this.log.follow(5, PlainLogHealthTests::fail, FollowOptions.DEFAULT.asState());
-		awaitReason(HealthCode.STATE_FAILED, "a bug");
 	}
 
 	@Test

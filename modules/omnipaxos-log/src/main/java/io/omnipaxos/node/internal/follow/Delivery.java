@@ -51,6 +51,8 @@ final class Delivery<T> {
 
 	private volatile long position;
 
+	private volatile boolean live;
+
 	Delivery(long from, LogListener<T> target, RetryingListener<T> listener, SubscriptionFeed feed, CurrentCall call,
 			Supplier<ReplicaView> view) {
 		this.position = from;
@@ -63,6 +65,13 @@ final class Delivery<T> {
 
 	long position() {
 		return this.position;
+	}
+
+	/**
+	 * Returns whether it has come to an entry of this process, which no replay includes.
+	 */
+	boolean isLive() {
+		return this.live;
 	}
 
 	void take(Step step) {
@@ -137,6 +146,9 @@ final class Delivery<T> {
 					pass(from + i + 1);
 				}
 				else {
+					if (!this.live && this.view.get().hasProposed(entry.id())) {
+						this.live = true;
+					}
 					name(from + i + 1, entry.id());
 					give(decided(from + i, entry), from + i + 1);
 				}

@@ -431,6 +431,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		return this.standing;
 	}
 
+	boolean isLive() {
+		return this.delivery.isLive();
+	}
+
 	boolean isWatch() {
 		return this.watch;
 	}

@@ -134,8 +134,7 @@ public final class Subscriptions<T> {
 	public List<SubscriptionStatus> ofState(long replayEnd) {
 		return reports((one) -> one.standing() == Standing.STATE)
 			.filter((report) -> report.standing() == Standing.STATE)
-			.filter((report) -> report.queried().getAsBoolean()
-					|| (report.status().position() < replayEnd && report.status().condition() != Condition.WAITING))
+			.filter((report) -> report.queried().getAsBoolean() || report.isInReplay(replayEnd))
 			.map(Report::status)
 			.toList();
 	}
@@ -288,12 +287,16 @@ public final class Subscriptions<T> {
 		return reports((one) -> !one.isWatch() || one.equals(slowest.get(one.name())));
 	}
 
-	private record Report(SubscriptionStatus status, Standing standing, boolean replays, boolean ended,
+	private record Report(SubscriptionStatus status, Standing standing, boolean replays, boolean live, boolean ended,
 			BooleanSupplier queried) {
 
 		static Report of(LogSubscription<?> subscription) {
 			return new Report(subscription.status(), subscription.standing(), subscription.replays(),
-					subscription.hasFailed(), subscription.queried());
+					subscription.isLive(), subscription.hasFailed(), subscription.queried());
+		}
+
+		boolean isInReplay(long end) {
+			return !this.live && this.status.position() < end && this.status.condition() != Condition.WAITING;
 		}
 
 	}

@@ -11,6 +11,7 @@ import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
+import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.StorageOp;
@@ -37,6 +38,8 @@ public final class ReplicaView {
 	private volatile Lineage lineage = Lineage.UNKNOWN;
 
 	private volatile SessionTable sessions = SessionTable.EMPTY;
+
+	private volatile long session;
 
 	private volatile Prefix compacted = new Prefix(0, SessionTable.EMPTY);
 
@@ -114,6 +117,11 @@ public final class ReplicaView {
 		return this.sessions;
 	}
 
+	/** Returns whether this node has made a proposal since its start. */
+	public boolean hasProposed(ProposalId id) {
+		return id.session() == this.session && id.pid().equals(this.status.pid());
+	}
+
 	/** Returns what is compacted. The storage may be ahead of it for a moment. */
 	public Prefix compacted() {
 		return this.compacted;
@@ -133,6 +141,9 @@ public final class ReplicaView {
 			else if (op instanceof StorageOp.InstallSnapshot snapshot) {
 				this.sessions = snapshot.sessions();
 				this.compacting = new Prefix(snapshot.id().index(), snapshot.sessions());
+			}
+			else if (op instanceof StorageOp.StartSession started) {
+				this.session = started.session();
 			}
 			else if (op instanceof StorageOp.Trim trim) {
 				this.compacting = new Prefix(trim.index(), trim.sessions());
