@@ -4,9 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows whether a projection began after its first events were compacted, so that its
- * tables lack them. A row next to its position keeps that for later processes. Only a
- * consistent read writes the row, because other projections may begin late on purpose.
- * Thread-safe.
+ * tables lack them. A row next to its position keeps that for other instances, and for
+ * later processes. Thread-safe.
  */
 final class Gap {
 
@@ -14,33 +13,30 @@ final class Gap {
 
 	private final Position row;
 
-	/** Whether the row is known to be absent. */
+	/** Spares consistent reads a query. */
 	private volatile boolean ruledOut;
-
-	private volatile boolean unrecorded;
 
 	Gap(Positions positions, String owner) {
 		this.positions = positions;
 		this.row = positions.own("gap of " + owner);
 	}
 
-	/** The projection skips its first events. */
-	void open() {
-		this.unrecorded = true;
+	/**
+	 * Records that the projection skips the events before an index, before its position
+	 * shows that.
+	 */
+	synchronized void open(long end) {
+		this.ruledOut = false;
+		this.positions.move(this.row, new Position(this.row.key(), end, null), () -> {
+		});
 	}
 
 	/** Returns the name of the row, or {@code null} if the tables are complete. */
 	@Nullable String find() {
-		return (!this.unrecorded && this.ruledOut) ? null : findRow();
+		return this.ruledOut ? null : findRow();
 	}
 
 	private synchronized @Nullable String findRow() {
-		if (this.unrecorded) {
-			this.ruledOut = false;
-			this.positions.move(this.row, new Position(this.row.key(), 0L, null), () -> {
-			});
-			this.unrecorded = false;
-		}
 		this.ruledOut = this.ruledOut || !this.positions.exists(this.row.key());
 		return this.ruledOut ? null : this.row.key();
 	}

@@ -111,7 +111,7 @@ final class Projector {
 			logger.warn("The projection {} begins at index {}, so its tables lack the earlier events. A method with"
 					+ " @StartOver would fill them", this.settings.name(), first);
 			if (this.position.isNew()) {
-				this.gap.open();
+				this.gap.open(first);
 			}
 			return first;
 		}

@@ -106,7 +106,7 @@ class ConsistentReadsTests {
 			without.orders().append(new Order("kept", 1)).join();
 		}
 		try (ProjectingApplication first = new ProjectingApplication(storage, database, OfLog.class)) {
-			assertThat(refusal(first)).contains("@StartOver");
+			await().until(() -> first.orders().subscriptions().get(0).position() == 2);
 		}
 		try (ProjectingApplication restarted = new ProjectingApplication(storage, database, OfLog.class)) {
 			assertThat(new JdbcTemplate(database).update(refusal(restarted).replaceFirst(".*run: ", ""))).isOne();
