@@ -65,6 +65,7 @@ class RetentionTests {
 			log.resume("export");
 			await().until(() -> watch.position() == 300);
 			assertThat(export.entries).hasSize(300);
+			await().until(() -> log.indexes().compacted() > 0);
 			resultOf(log.trim(299));
 			assertThat(log.read(298)).contains(new LogEntry.Trimmed<>(299));
 		}

@@ -52,6 +52,15 @@ public final class Compactions {
 		this.snapshotLimit = limit;
 	}
 
+	/**
+	 * Returns where a snapshot of so many entries would end now, or zero if that is not
+	 * limited.
+	 */
+	long limitAt(long decided) {
+		LongUnaryOperator limit = this.snapshotLimit;
+		return (limit != null) ? limit.applyAsLong(decided) : 0;
+	}
+
 	/** Drops what all nodes have decided, up to an index or as far as that goes. */
 	public CompletableFuture<Void> trim(@Nullable Long index) {
 		String reason = this.neededBecause;

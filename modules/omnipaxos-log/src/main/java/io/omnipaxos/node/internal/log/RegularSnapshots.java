@@ -181,7 +181,7 @@ public final class RegularSnapshots {
 		measure(indexes.snapshotSize());
 		long decided = indexes.decided();
 		boolean grown = decided > this.last;
-		if (this.latest.isDone() && (grown ? isDue(decided) : isDueAgain(indexes))) {
+		if (this.latest.isDone() && ((grown ? isDue(decided) : isDueAgain(indexes)) || wasCutShort(indexes))) {
 			this.pause = grown ? PAUSES.first() : PAUSES.after(this.pause);
 			this.lastNanos = System.nanoTime();
 			countFrom(decided);
@@ -231,6 +231,15 @@ public final class RegularSnapshots {
 	private boolean isDueAgain(LogIndexes indexes) {
 		return isFull() && indexes.decided() > indexes.compacted()
 				&& System.nanoTime() - this.lastNanos >= this.pause.toNanos();
+	}
+
+	/**
+	 * A log with a retention has left entries for a listener, which has processed them by
+	 * now.
+	 */
+	private boolean wasCutShort(LogIndexes indexes) {
+		return this.failure == null && this.replica.compactions().limitAt(this.last) - indexes.compacted() >= interval()
+				&& System.nanoTime() - this.lastNanos >= PAUSES.first().toNanos();
 	}
 
 	/** Other logs, or entries that listeners needed, may have filled the memory. */
