@@ -140,8 +140,9 @@ final class EventTypes {
 						.formatted(event, event.type()));
 		}
 		try {
-			return new Event<>(event.index(), event.number(), wanted.cast(named(event.type()).decode(event.content())),
-					event.key());
+			Published.Original original = event.original();
+			Object value = (original != null) ? original.value() : named(event.type()).decode(event.content());
+			return new Event<>(event.index(), event.number(), wanted.cast(value), event.key());
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException(

@@ -71,15 +71,19 @@ final class Events {
 	/** Index from which all events are kept. */
 	private long first;
 
-	/** Sum of the digests of the latest command's events. */
-	private long digestOfLatest;
+	/**
+	 * Whether the published objects are kept, which about doubles the heap that an event
+	 * takes.
+	 */
+	private final boolean immutable;
 
 	Events() {
-		this(() -> Long.MAX_VALUE);
+		this(() -> Long.MAX_VALUE, false);
 	}
 
-	Events(LongSupplier room) {
+	Events(LongSupplier room, boolean immutable) {
 		this.room = room;
+		this.immutable = immutable;
 	}
 
 	/**
@@ -97,7 +101,9 @@ final class Events {
 			throw new IllegalStateException(
 					"A command can publish at most %s events, with %s bytes in total".formatted(MAX, MAX_LENGTH));
 		}
-		Published published = new Published(index, number, type.name(), content, type.print(event, content), stamp);
+		Published published = this.immutable
+				? new Published(index, number, type.name(), content, 0, stamp, new Published.Original(type, event))
+				: new Published(index, number, type.name(), content, type.print(event, content), stamp);
 		add(published);
 		while (this.dropped < this.latest && isOverfull()) {
 			dropOldest();
@@ -111,19 +117,17 @@ final class Events {
 	}
 
 	long heapBytes() {
-		return this.length + ((long) this.events.size() - this.dropped) * OVERHEAD;
+		return (this.immutable ? 2 : 1) * (this.length + ((long) this.events.size() - this.dropped) * OVERHEAD);
 	}
 
 	private void add(Published event) {
 		if (event.number() == 0) {
 			this.latest = this.events.size();
 			this.lengthOfLatest = 0;
-			this.digestOfLatest = 0;
 		}
 		this.events.add(event);
 		this.lengthOfLatest += event.content().length;
 		this.length += event.content().length;
-		this.digestOfLatest += event.digest();
 	}
 
 	private void dropOldest() {
@@ -175,7 +179,7 @@ final class Events {
 	 * write the same event with different sizes, so there is room for fewer or more.
 	 */
 	long digest() {
-		return this.digestOfLatest;
+		return this.events.subList(this.latest, this.events.size()).stream().mapToLong(Published::digest).sum();
 	}
 
 	/**

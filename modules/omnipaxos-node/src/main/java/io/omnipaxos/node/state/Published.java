@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 
@@ -17,8 +18,20 @@ import tools.jackson.core.JsonParser;
  * @param print digest of the event, which is the same on all nodes
  * @param stamp identifies its command across all logs, or zero if the cluster may have
  * had a release without stamps
+ * @param original the event itself, if it can't change. It then needs no decoding, and is
+ * digested on demand
  */
-record Published(long index, int number, String type, byte[] content, long print, long stamp) {
+record Published(long index, int number, String type, byte[] content, long print, long stamp,
+		@Nullable Original original) {
+
+	Published(long index, int number, String type, byte[] content, long print, long stamp) {
+		this(index, number, type, content, print, stamp, null);
+	}
+
+	@Override
+	public long print() {
+		return (this.original != null) ? this.original.type().print(this.original.value(), this.content) : this.print;
+	}
 
 	/** Returns its position. */
 	Scheduled.Id id() {
@@ -33,7 +46,7 @@ record Published(long index, int number, String type, byte[] content, long print
 
 	/** Returns it without its content, and with the same digest. */
 	Published blank() {
-		return new Published(this.index, this.number, this.type, new byte[0], this.print, this.stamp);
+		return new Published(this.index, this.number, this.type, new byte[0], print(), this.stamp);
 	}
 
 	/** Returns what is kept after it is dropped. */
@@ -51,7 +64,7 @@ record Published(long index, int number, String type, byte[] content, long print
 		json.writeNumber(this.number);
 		json.writeString(this.type);
 		json.writeString(new String(this.content, StandardCharsets.UTF_8));
-		json.writeNumber(this.print);
+		json.writeNumber(print());
 		json.writeEndArray();
 	}
 
@@ -73,12 +86,15 @@ record Published(long index, int number, String type, byte[] content, long print
 
 	/** Returns a digest. */
 	long digest() {
-		return Scheduled.mixed(Scheduled.mixed(this.index * 31 + this.number) + this.print);
+		return Scheduled.mixed(Scheduled.mixed(this.index * 31 + this.number) + print());
 	}
 
 	@Override
 	public String toString() {
 		return "event %s-%s, a '%s'".formatted(this.index, this.number, this.type);
+	}
+
+	record Original(NamedType<Object> type, Object value) {
 	}
 
 }

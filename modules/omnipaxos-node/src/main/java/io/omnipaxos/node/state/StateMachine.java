@@ -88,7 +88,8 @@ final class StateMachine<S> {
 		this.history = history;
 		this.answers = new Answers(history::resultCharacters);
 		long room = (state instanceof FewEvents few) ? few.roomForEvents() : Long.MAX_VALUE;
-		this.events = new Events(() -> Math.min(room, history.eventBytes()));
+		this.events = new Events(() -> Math.min(room, history.eventBytes()),
+				state instanceof FewEvents few && few.hasImmutableEvents());
 	}
 
 	/** Continues from the position of another state machine. */

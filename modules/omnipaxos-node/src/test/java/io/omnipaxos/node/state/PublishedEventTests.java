@@ -48,7 +48,7 @@ class PublishedEventTests {
 
 	@Test
 	void fitTheRoomOfTheirStateExceptForThoseOfTheLatestCommand() {
-		Events events = new Events(() -> 2500);
+		Events events = new Events(() -> 2500, false);
 		NamedType<Object> type = ROOMS.commands().events().named("left");
 		Left event = new Left("x".repeat(1000), "");
 		for (int index = 0; index < 9; index++) {

@@ -12,4 +12,12 @@ public interface FewEvents {
 	 */
 	long roomForEvents();
 
+	/**
+	 * Returns whether no event can change, so that listeners may get the published
+	 * objects themselves.
+	 */
+	default boolean hasImmutableEvents() {
+		return false;
+	}
+
 }
