@@ -16,6 +16,7 @@ import io.omnipaxos.support.internal.shared.SqlFault;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,12 +151,15 @@ final class JdbcWorkflowTable implements WorkflowTable {
 	}
 
 	@Override
-	public List<Head> latest(Selection selection, int most) {
+	public List<Head> started(Selection selection, long first, long last, int most) {
+		SharedSql sql = this.connection.read(UNREADABLE, Session::sql);
 		// H2 only uses an index for an order from its first column, and MariaDB then
 		// sorts.
-		String fixed = this.connection.read(UNREADABLE,
-				(session) -> (session.sql() == SharedSql.MYSQL) ? "" : "state desc, log_id desc, ");
-		return heads(selected(selection).first(fixed + "started_at desc", most));
+		String order = (sql == SharedSql.MYSQL) ? "started_at %s" : "state %1$s, log_id %1$s, started_at %1$s";
+		return heads(selected(selection)
+			.and("started_at between ? and ?", WorkflowColumns.time(sql, Math.min(first, last)),
+					WorkflowColumns.time(sql, Math.max(first, last)))
+			.first(order.formatted((first > last) ? "desc" : "asc"), most));
 	}
 
 	private List<Head> heads(Clause where) {
@@ -254,6 +258,11 @@ final class JdbcWorkflowTable implements WorkflowTable {
 		Clause where = ofLog().andIs("state", selection.state())
 			.andIs("method", selection.method())
 			.andIs("step", selection.step());
+		Readiness readiness = selection.readiness();
+		if (readiness != null) {
+			where = where.and(readiness.ready() ? "(step is null or place <= ?)" : "step is not null and place > ?",
+					readiness.time());
+		}
 		return prefix.isEmpty() ? where
 				: where.and("id >= ? and id like ? escape '!'", prefix, prefix.replaceAll("[!%_]", "!$0") + "%");
 	}

@@ -126,7 +126,7 @@ final class WorkflowColumns {
 	 * MySQL has no type with a time zone, so its times are in UTC. They are sent as
 	 * texts, because its driver would drop the milliseconds for MariaDB.
 	 */
-	private static Object time(SharedSql sql, long millis) {
+	static Object time(SharedSql sql, long millis) {
 		OffsetDateTime time = Instant.ofEpochMilli(millis).atOffset(ZoneOffset.UTC);
 		return (sql == SharedSql.MYSQL) ? DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time) : time;
 	}

@@ -176,6 +176,20 @@ abstract class WorkflowTableContract {
 			.toList(), NEVER);
 
 		assertThat(ids(this.table.latest(new Selection("DONE", null, "", null), 2))).containsExactly("w6", "w7");
+		assertThat(ids(this.table.started(new Selection("DONE", null, "", null), 2, 3, Integer.MAX_VALUE)))
+			.containsExactly("w7", "w6");
+		assertThat(ids(this.table.started(new Selection("DONE", null, "", null), 2, 1, 5))).containsExactly("w7", "w8");
+	}
+
+	@Test
+	void rowsAreReadyIfTheyAreDueOrAtNoStep() {
+		write(row(new Head("due", "order", "WAITING", 1, 1, "resting", 5, 1)),
+				row(new Head("sleeping", "order", "WAITING", 1, 1, "resting", 6, 1)), new WorkflowRow(
+						new Head("new", "order", "WAITING", 1, 1, "resting", NEVER, 1), null, "1", null, "[]", "{}"));
+		assertThat(ids(this.table.page(ALL.with(new WorkflowTable.Readiness(true, 5)), "", 5))).containsExactly("due",
+				"new");
+		assertThat(ids(this.table.page(ALL.with(new WorkflowTable.Readiness(false, 5)), "", 5)))
+			.containsExactly("sleeping");
 	}
 
 	@Test

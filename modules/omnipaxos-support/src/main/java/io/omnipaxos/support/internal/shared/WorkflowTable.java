@@ -1,6 +1,7 @@
 package io.omnipaxos.support.internal.shared;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 
@@ -20,6 +21,9 @@ public interface WorkflowTable extends AutoCloseable {
 	String LOG = "omnipaxos.work";
 
 	int IDS_AT_ONCE = 500;
+
+	/** The last time that every database can store, in milliseconds. */
+	long END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
 
 	/**
 	 * Checks that the table can be used.
@@ -53,7 +57,16 @@ public interface WorkflowTable extends AutoCloseable {
 	List<Head> page(Selection selection, String after, int most);
 
 	/** Returns the selected heads that were started last. The selection has a state. */
-	List<Head> latest(Selection selection, int most);
+	default List<Head> latest(Selection selection, int most) {
+		return started(selection, END_OF_TIME, 0, most);
+	}
+
+	/**
+	 * Returns the selected heads that were started within two times, beginning at the
+	 * first time, which may be the later one. Both are included. The selection has a
+	 * state.
+	 */
+	List<Head> started(Selection selection, long first, long last, int most);
 
 	/** Counts the selected rows, up to a number. */
 	int count(Selection selection, int most);
@@ -75,7 +88,24 @@ public interface WorkflowTable extends AutoCloseable {
 	 *
 	 * @param prefix beginning of the IDs
 	 */
-	record Selection(@Nullable String state, @Nullable String method, String prefix, @Nullable String step) {
+	record Selection(@Nullable String state, @Nullable String method, String prefix, @Nullable String step,
+			@Nullable Readiness readiness) {
+
+		public Selection(@Nullable String state, @Nullable String method, String prefix, @Nullable String step) {
+			this(state, method, prefix, step, null);
+		}
+
+		public Selection with(Readiness wanted) {
+			return new Selection(this.state, this.method, this.prefix, this.step, wanted);
+		}
+
+	}
+
+	/**
+	 * Selects either the rows that could run at a time, because they are due or at no
+	 * step, or all others.
+	 */
+	record Readiness(boolean ready, long time) {
 	}
 
 }
