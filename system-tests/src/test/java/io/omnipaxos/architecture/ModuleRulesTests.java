@@ -241,6 +241,15 @@ class ModuleRulesTests {
 			.check(Project.classesOf(module));
 	}
 
+	/** A write outside of a command would make the replicas diverge. */
+	@Test
+	void onlyTheStateOfWorkflowsWritesItsFields() {
+		String state = "io.omnipaxos.work.internal.state";
+		noClasses().that().resideOutsideOfPackage(state).should()
+			.setFieldWhere(DescribedPredicate.describe("its class is of the state", (access) -> access.getTargetOwner().getPackageName().equals(state)))
+			.check(Project.classesOf("omnipaxos-work"));
+	}
+
 	@Test
 	void thePackagesOfWorkflowsOnlyUseEarlierOnes() {
 		List<String> order = Stream

@@ -205,7 +205,8 @@ public interface DurableWork {
 	CompletableFuture<Void> retry(String id);
 
 	/**
-	 * Retries many workflows, but no failed child whose parent continues without it.
+	 * Retries many workflows, but no failed child whose parent continues without it. It
+	 * takes those that exist at the call, in the order of their starts.
 	 * @param filter selects them; without a state, among those that have failed or are
 	 * stuck
 	 * @return future of their number
@@ -235,9 +236,10 @@ public interface DurableWork {
 	CompletableFuture<Void> cancel(String id);
 
 	/**
-	 * Cancels many workflows.
-	 * @param filter selects them; without a state, among those that have failed or are
-	 * stuck
+	 * Cancels many workflows, among those that exist at the call. Queues are cancelled
+	 * from their ends. If this node stops first, the rest is left as it is.
+	 * @param filter selects them; without a state or {@link WorkFilter#queued()}, among
+	 * those that have failed or are stuck
 	 * @return future of their number, which completes once that is decided for all
 	 * @throws IllegalArgumentException if the filter selects workflows that have ended
 	 */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkFilter {
 
 	/** Selects all workflows. */
-	public static final WorkFilter ALL = new WorkFilter(null, null, "", null);
+	public static final WorkFilter ALL = new WorkFilter(null, null, "", null, false);
 
 	private final @Nullable State state;
 
@@ -24,31 +24,50 @@ public final class WorkFilter {
 
 	private final @Nullable String step;
 
-	private WorkFilter(@Nullable State state, @Nullable String method, String prefix, @Nullable String step) {
+	private final boolean queued;
+
+	private WorkFilter(@Nullable State state, @Nullable String method, String prefix, @Nullable String step,
+			boolean queued) {
 		this.state = state;
 		this.method = method;
 		this.prefix = prefix;
 		this.step = step;
+		this.queued = queued;
 	}
 
 	/** Selects only those in a state. */
 	public WorkFilter inState(State state) {
-		return new WorkFilter(Objects.requireNonNull(state), this.method, this.prefix, this.step);
+		return new WorkFilter(Objects.requireNonNull(state), this.method, this.prefix, this.step, this.queued);
 	}
 
 	/** Selects only those of a method, such as {@code orders.fulfil}. */
 	public WorkFilter ofMethod(String method) {
-		return new WorkFilter(this.state, Objects.requireNonNull(method), this.prefix, this.step);
+		return new WorkFilter(this.state, Objects.requireNonNull(method), this.prefix, this.step, this.queued);
 	}
 
 	/** Selects only those whose id begins with a text. */
 	public WorkFilter withIdPrefix(String prefix) {
-		return new WorkFilter(this.state, this.method, Objects.requireNonNull(prefix), this.step);
+		return new WorkFilter(this.state, this.method, Objects.requireNonNull(prefix), this.step, this.queued);
 	}
 
 	/** Selects only those whose {@linkplain WorkStatus#step() status names a step}. */
 	public WorkFilter atStep(String step) {
-		return new WorkFilter(this.state, this.method, this.prefix, Objects.requireNonNull(step));
+		return new WorkFilter(this.state, this.method, this.prefix, Objects.requireNonNull(step), this.queued);
+	}
+
+	/**
+	 * Selects only those that are queued and have not begun. They are due, no instance
+	 * has taken them, and they have made no attempt since their start or their last retry
+	 * by an operator. Their states may be {@code RUNNING}, {@code WAITING} or
+	 * {@code STUCK}.
+	 */
+	public WorkFilter queued() {
+		return new WorkFilter(this.state, this.method, this.prefix, this.step, true);
+	}
+
+	/** Returns whether it only selects {@linkplain #queued() queued} ones. */
+	public boolean isQueued() {
+		return this.queued;
 	}
 
 	/** Returns the state that it selects, or {@code null} for any. */
@@ -73,8 +92,8 @@ public final class WorkFilter {
 
 	@Override
 	public String toString() {
-		return "WorkFilter[state=%s, method=%s, prefix=%s, step=%s]".formatted(this.state, this.method, this.prefix,
-				this.step);
+		return "WorkFilter[state=%s, method=%s, prefix=%s, step=%s%s]".formatted(this.state, this.method, this.prefix,
+				this.step, this.queued ? ", queued" : "");
 	}
 
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 import io.omnipaxos.node.EntryType;
@@ -48,8 +49,8 @@ import io.omnipaxos.work.internal.state.WorkerCommand.Join;
 import io.omnipaxos.work.internal.worker.Chores;
 import io.omnipaxos.work.internal.worker.EndedWorkers;
 import io.omnipaxos.work.internal.worker.FormatUpgrade;
+import io.omnipaxos.work.internal.worker.OwnLimits;
 import io.omnipaxos.work.internal.worker.Session;
-import io.omnipaxos.work.internal.worker.Upkeep;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -242,6 +243,16 @@ public final class WorkRunner {
 	}
 
 	/**
+	 * Lets a platform thread run one job or workflow after the other, which is faster
+	 * than a new thread for each. A thread-local value that one of them leaves behind
+	 * then reaches the next. Virtual threads are never reused. Call it before
+	 * {@link #start}.
+	 */
+	public void reuseThreads(boolean reuse) {
+		this.setup.threads.reuse(reuse);
+	}
+
+	/**
 	 * Sets whether this node runs workflows, as it does by default, or only starts them.
 	 * Call it before {@link #start}.
 	 */
@@ -410,12 +421,12 @@ public final class WorkRunner {
 		}
 	}
 
-	private void takePart(Tenure tenure) {
+	private void takePart(Tenure tenure, AtomicBoolean hasJoined) {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
+		OwnLimits limits = new OwnLimits(this.table, this.setup, lock.name(), hasJoined.get());
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Void> limited = this.format.raise()
-			.thenCompose((raised) -> Upkeep.setLimits(this.table, this.setup));
+		CompletableFuture<Void> limited = this.format.raise().thenCompose((raised) -> limits.set());
 		CompletableFuture<Long> joined = limited
 			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.offered().keySet()))));
 		tenure.await(joined);
@@ -427,8 +438,9 @@ public final class WorkRunner {
 		}
 		this.ended.removePrevious(joined.join());
 		this.setup.joined = true;
+		hasJoined.set(true);
 		Session session = new Session(this.table, this.locks, lock, joined.join(), this.runs, this.lookups, this.chores,
-				this.work.results(), this.ended);
+				this.work.results(), this.ended, limits);
 		Runnable archiver = Archiver.start(this.table, this.setup, this.lookups, this.admission, this::shares,
 				joined.join());
 		try {
@@ -446,6 +458,8 @@ public final class WorkRunner {
 
 	private final class Holder implements LockLoop.Holder {
 
+		private final AtomicBoolean hasJoined = new AtomicBoolean();
+
 		/** Steps may need any of the states. */
 		@Override
 		public boolean isAble() {
@@ -462,7 +476,7 @@ public final class WorkRunner {
 
 		@Override
 		public void hold(Tenure tenure) {
-			takePart(tenure);
+			takePart(tenure, this.hasJoined);
 		}
 
 	}

@@ -60,7 +60,6 @@ import io.omnipaxos.work.internal.view.Diagnosis;
 import io.omnipaxos.work.internal.view.Diagnosis.Group;
 import io.omnipaxos.work.internal.view.Queues;
 import io.omnipaxos.work.internal.view.Reports;
-import io.omnipaxos.work.internal.view.RowReports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -389,7 +388,7 @@ final class Twins {
 			Map<String, Object> seen = new TreeMap<>();
 			ids().forEach((id) -> {
 				Reports own = this.table.works().containsKey(id) ? reports
-						: RowReports.on(reports, StoredWork.read(Objects.requireNonNull(this.rows.get(id))));
+						: reports.on(StoredWork.read(Objects.requireNonNull(this.rows.get(id))));
 				Work work = own.table().work(id);
 				// The other timers of a queued or cancelled row only fire when it
 				// returns.

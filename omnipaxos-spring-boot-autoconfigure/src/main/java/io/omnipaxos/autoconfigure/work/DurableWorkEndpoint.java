@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.node.state.RequestIdReusedException;
@@ -20,14 +19,15 @@ import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.StepStatus;
-import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.Inspection.Expectation;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.WorkDetails;
+import io.omnipaxos.work.internal.client.Inspector;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +76,8 @@ public class DurableWorkEndpoint {
 
 	private static final int PATIENCE_SECONDS = 20;
 
+	private static final int ACCEPTED = 202;
+
 	private static final int CONFLICT = 409;
 
 	private static final int SERVICE_UNAVAILABLE = 503;
@@ -115,10 +117,15 @@ public class DurableWorkEndpoint {
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
 			@Nullable String after, @Nullable Integer limit) {
+		return find(id, new Selection(Objects.toString(state, null), method, prefix, step, null), after, limit);
+	}
+
+	@Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id, Selection selection,
+			@Nullable String after, @Nullable Integer limit) {
 		if (id != null) {
 			return answerWith((work) -> one(work, id));
 		}
-		if (Stream.of(state, method, prefix, step, after, limit).allMatch(Objects::isNull)) {
+		if (selection.equals(Selection.ALL) && after == null && limit == null) {
 			return works(null);
 		}
 		int most = Objects.requireNonNullElse(limit, SHOWN);
@@ -126,7 +133,7 @@ public class DurableWorkEndpoint {
 			return invalid("The 'limit' must be 1 to %s".formatted(MAX_PAGE));
 		}
 		return answerWith((work) -> {
-			List<WorkStatus> found = await(work.list(filter(state, method, prefix, step), after, most + 1));
+			List<WorkStatus> found = await(work.list(Inspector.filter(selection), after, most + 1));
 			return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
 					(found.size() > most) ? found.get(most - 1).id() : null);
 		});
@@ -169,14 +176,6 @@ public class DurableWorkEndpoint {
 			.collect(Collectors.groupingBy(WorkStatus::state, LinkedHashMap::new, Collectors.toList()));
 	}
 
-	private static WorkFilter filter(@Nullable State state, @Nullable String method, @Nullable String prefix,
-			@Nullable String step) {
-		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(prefix, ""));
-		filter = (state != null) ? filter.inState(state) : filter;
-		filter = (method != null) ? filter.ofMethod(method) : filter;
-		return (step != null) ? filter.atStep(step) : filter;
-	}
-
 	/**
 	 * Changes a workflow.
 	 * @param operation {@code retry}, {@code cancel}, {@code answer} or {@code send}
@@ -203,7 +202,8 @@ public class DurableWorkEndpoint {
 			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
 			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step) {
 		if (id == null) {
-			return changeAll(operation, WorkParameters.selection(state, method, prefix, step, null));
+			return changeAll(operation,
+					WorkParameters.selection(Objects.toString(state, null), method, prefix, step, null));
 		}
 		if (OF_METHOD.contains(operation)) {
 			return needsMethod(operation);
@@ -221,14 +221,38 @@ public class DurableWorkEndpoint {
 	@Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
 		return switch (operation) {
 			case "retry-all" -> write(operation,
-					(work) -> done("Workflows that continue: " + await(inspection(work).retry(selection))));
+					(work) -> outcome(work, selection, inspection(work).retry(selection), "Workflows that continue: "));
 			case "cancel-all" -> selection.equals(Selection.ALL)
 					? invalid("'cancel-all' needs a 'state', 'method', 'prefix', 'step' or 'cause'")
-					: write(operation, (work) -> done(
-							"Workflows that are being undone: " + await(inspection(work).cancel(selection))));
+					: write(operation, (work) -> outcome(work, selection, inspection(work).cancel(selection),
+							"Workflows that are being undone: "));
 			case "pause", "resume", "run-now" -> changeMethod(operation, selection);
 			default -> invalid(OF_ONE.contains(operation) ? "'%s' needs an 'id'".formatted(operation) : OPERATIONS);
 		};
+	}
+
+	/** A timeout is only a failure if the cluster has never heard of the change. */
+	private static WebEndpointResponse<OperationAnswer> outcome(DurableWork work, Selection selection,
+			CompletableFuture<Integer> change, String text) {
+		try {
+			return done(text + await(change.copy()));
+		}
+		catch (CompletionException ex) {
+			if (!(ex.getCause() instanceof TimeoutException)) {
+				throw ex;
+			}
+			ChangeRow running = await(inspection(work).changes()).stream()
+				.filter((one) -> one.selection().equals(selection) && one.state().equals(ChangeRow.RUNNING))
+				.findFirst()
+				.orElse(null);
+			if (running == null) {
+				return change.isDone() ? done(text + change.join()) : failed(ex);
+			}
+			return new WebEndpointResponse<>(new OperationAnswer(
+					"%s%s of about %s so far. The operation continues, and '?view=changes' shows it as %s"
+						.formatted(text, running.changed(), running.expected(), running.id()),
+					null), ACCEPTED);
+		}
 	}
 
 	private @Nullable WebEndpointResponse<OperationAnswer> changeMethod(String operation, Selection selection) {

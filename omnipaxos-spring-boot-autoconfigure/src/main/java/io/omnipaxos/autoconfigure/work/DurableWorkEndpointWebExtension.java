@@ -6,12 +6,14 @@ import java.util.Objects;
 
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.Inspection.Cause;
 import io.omnipaxos.work.internal.Inspection.Listing;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.WorkRow;
+import io.omnipaxos.work.internal.client.Inspector;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -35,7 +37,7 @@ import static io.omnipaxos.autoconfigure.work.DurableWorkEndpoint.invalid;
 @EndpointWebExtension(endpoint = DurableWorkEndpoint.class)
 @RegisterReflectionForBinding({ DurableWorkEndpointWebExtension.Causes.class,
 		DurableWorkEndpointWebExtension.Latest.class, DurableWorkEndpointWebExtension.Schedules.class,
-		DurableWorkEndpointWebExtension.Methods.class })
+		DurableWorkEndpointWebExtension.Methods.class, DurableWorkEndpointWebExtension.Changes.class })
 class DurableWorkEndpointWebExtension {
 
 	private static final int MAX_OFFSET = 10_000_000;
@@ -49,8 +51,9 @@ class DurableWorkEndpointWebExtension {
 	/**
 	 * Returns what {@link DurableWorkEndpoint#find} does, or another view.
 	 * @param view {@code "causes"} for the failures by their causes, {@code "schedules"},
-	 * {@code "methods"}, or {@code "latest"} for the workflows in the order of their
-	 * starts, the latest first
+	 * {@code "methods"}, {@code "changes"} for the progress of operations on many
+	 * workflows, or {@code "latest"} for the workflows in the order of their starts, the
+	 * latest first
 	 * @param cause key of one of those causes, which implies the view {@code "latest"}
 	 * @param offset how many workflows of that view to skip
 	 */
@@ -60,12 +63,15 @@ class DurableWorkEndpointWebExtension {
 			@Nullable String after, @Nullable String limit, @Nullable String view, @Nullable String cause,
 			@Nullable String offset) {
 		try {
-			State known = WorkParameters.state(state);
+			Selection selection = WorkParameters.selection(state, method, prefix, step, cause);
 			Integer size = (id == null) ? WorkParameters.number("limit", limit, 1, MAX_PAGE) : null;
 			if (id != null || (view == null && cause == null)) {
-				return this.endpoint.find(id, known, method, prefix, step, after, size);
+				// An application's subclass of the endpoint only knows the released
+				// states.
+				return Selection.QUEUED.equals(selection.state()) ? this.endpoint.find(id, selection, after, size)
+						: this.endpoint.find(id, Inspector.filter(selection).state(), method, prefix, step, after,
+								size);
 			}
-			Selection selection = WorkParameters.selection(known, method, prefix, step, cause);
 			int skipped = Objects.requireNonNullElse(WorkParameters.number("offset", offset, 0, MAX_OFFSET), 0);
 			int most = Objects.requireNonNullElse(size, SHOWN);
 			return switch (Objects.requireNonNullElse(view, "latest")) {
@@ -81,7 +87,8 @@ class DurableWorkEndpointWebExtension {
 					this.endpoint.answerWith((work) -> new Methods(await(inspection(work).methods()).stream()
 						.filter((row) -> method == null || row.method().equals(method))
 						.toList()));
-				default -> invalid("The 'view' must be 'causes', 'methods', 'schedules' or 'latest'");
+				case "changes" -> this.endpoint.answerWith((work) -> new Changes(await(inspection(work).changes())));
+				default -> invalid("The 'view' must be 'causes', 'changes', 'methods', 'schedules' or 'latest'");
 			};
 		}
 		catch (WorkParameters.Invalid ex) {
@@ -102,10 +109,12 @@ class DurableWorkEndpointWebExtension {
 			return invalid(OPERATIONS);
 		}
 		try {
-			State known = WorkParameters.state(state);
-			return (id == null && cause != null)
-					? this.endpoint.changeAll(operation, WorkParameters.selection(known, method, prefix, step, cause))
-					: this.endpoint.change(operation, id, name, value, json, messageId, known, method, prefix, step);
+			Selection selection = WorkParameters.selection(state, method, prefix, step, cause);
+			if (id == null && (cause != null || Selection.QUEUED.equals(selection.state()))) {
+				return this.endpoint.changeAll(operation, selection);
+			}
+			return this.endpoint.change(operation, id, name, value, json, messageId,
+					Inspector.filter(selection).state(), method, prefix, step);
 		}
 		catch (WorkParameters.Invalid ex) {
 			return invalid(String.valueOf(ex.getMessage()));
@@ -128,6 +137,10 @@ class DurableWorkEndpointWebExtension {
 
 	/** The durable methods with their queues. */
 	record Methods(List<MethodRow> methods) implements OperationResponseBody {
+	}
+
+	/** The latest operations on many workflows. */
+	record Changes(List<ChangeRow> changes) implements OperationResponseBody {
 	}
 
 	/** The methods with a schedule. */

@@ -70,6 +70,7 @@ public final class OmniPaxosWorkAutoConfiguration {
 		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
 		kept.applyTo(runner, environment);
 		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));
+		runner.reuseThreads(queues.reuseThreads());
 		if (beans.containsBean(MAPPER)) {
 			runner.mapper(beans.getBean(MAPPER, JsonMapper.class));
 		}
@@ -95,8 +96,11 @@ public final class OmniPaxosWorkAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
-	DurableMethods omniPaxosDurableMethods(ConfigurableListableBeanFactory beans, ObjectProvider<WorkRunner> runner) {
-		return new DurableMethods(beans, runner);
+	DurableMethods omniPaxosDurableMethods(ConfigurableListableBeanFactory beans, ObjectProvider<WorkRunner> runner,
+			QueueProperties queues) {
+		DurableMethods methods = new DurableMethods(beans, runner);
+		methods.awaitStarts(queues.awaitStarts());
+		return methods;
 	}
 
 	@Bean

@@ -1,6 +1,6 @@
 package io.omnipaxos.autoconfigure.work;
 
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
@@ -17,24 +17,27 @@ import org.springframework.util.StringUtils;
  */
 final class WorkParameters {
 
+	private static final List<String> STATES = Stream
+		.concat(Stream.of(State.values()).map(State::name), Stream.of(Selection.QUEUED))
+		.toList();
+
 	private WorkParameters() {
 	}
 
-	static Selection selection(@Nullable State state, @Nullable String method, @Nullable String prefix,
+	static Selection selection(@Nullable String state, @Nullable String method, @Nullable String prefix,
 			@Nullable String step, @Nullable String cause) {
-		return new Selection((state != null) ? state.name() : null, method,
-				StringUtils.hasLength(prefix) ? prefix : null, step, cause);
+		return new Selection(state(state), method, StringUtils.hasLength(prefix) ? prefix : null, step, cause);
 	}
 
-	static @Nullable State state(@Nullable String text) {
+	private static @Nullable String state(@Nullable String text) {
 		if (!StringUtils.hasLength(text)) {
 			return null;
 		}
-		return Stream.of(State.values())
-			.filter((state) -> state.name().equalsIgnoreCase(text.strip()))
+		return STATES.stream()
+			.filter(text.strip()::equalsIgnoreCase)
 			.findFirst()
 			.orElseThrow(() -> new Invalid("The 'state' must be one of %s, and not '%s'"
-				.formatted(Arrays.toString(State.values()).toLowerCase(Locale.ROOT), ForeignText.of(text))));
+				.formatted(STATES.toString().toLowerCase(Locale.ROOT), ForeignText.of(text))));
 	}
 
 	static @Nullable Integer number(String name, @Nullable String text, int least, int most) {

@@ -92,7 +92,8 @@ async function refresh() {
 	const { page, query } = route();
 	const name = PAGES.has(page) ? page : '';
 	const [cluster, inventory] = await Promise.all([read('cluster', { log: query.log ?? '' }), read('inventory')]);
-	const [works, queues, found] = await Promise.all([{ view: 'causes' }, { view: 'methods' }, PAGES.get(name).asks?.(query)].map((one) => readWorks(cluster, one)));
+	const [works, queues, found, bulk] = await Promise.all([{ view: 'causes' }, { view: 'methods' }, PAGES.get(name).asks?.(query),
+		name === 'workflows' && { view: 'changes' }].map((one) => readWorks(cluster, one)));
 	if (number !== requests) {
 		return;
 	}
@@ -101,7 +102,7 @@ async function refresh() {
 		return;
 	}
 	setClock(inventory.now);
-	show(name, { cluster, inventory, works, methods: queues?.methods ?? [], found, query });
+	show(name, { cluster, inventory, works, methods: queues?.methods ?? [], found, changes: bulk?.changes ?? [], query });
 }
 
 let timer = null;

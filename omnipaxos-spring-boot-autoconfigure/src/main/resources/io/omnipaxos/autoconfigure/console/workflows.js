@@ -53,7 +53,7 @@ export function counts({ count: open, ended }, durable, current) {
 
 function together(filter, total, which) {
 	const button = (operation, text) => h('button', { 'data-do': operation, 'data-filter': JSON.stringify(filter), 'data-total': total, 'data-which': which }, text);
-	return h('div', { class: 'row actions' }, filter.state !== 'RUNNING' && button('retry-all', 'Retry all …'),
+	return h('div', { class: 'row actions' }, !['RUNNING', 'QUEUED'].includes(filter.state) && button('retry-all', 'Retry all …'),
 		Object.keys(filter).length > 0 && button('cancel-all', 'Cancel all …'));
 }
 
@@ -78,7 +78,7 @@ function search(filter) {
 	const field = (name, title) => h('input', { type: 'search', name, value: filter[name], placeholder: title, 'aria-label': title, autocomplete: 'off' });
 	return h('div', { class: 'row', role: 'search' }, field('prefix', 'Id begins with'),
 		h('select', { name: 'state', 'aria-label': 'State' }, h('option', { value: '' }, 'Any state'),
-			Object.keys(KINDS).map((one) => h('option', { value: one, selected: one === filter.state?.toUpperCase() }, one.toLowerCase()))),
+			[...Object.keys(KINDS), 'QUEUED'].map((one) => h('option', { value: one, selected: one === filter.state?.toUpperCase() }, one.toLowerCase()))),
 		field('method', 'Method'), field('step', 'Step'));
 }
 
@@ -101,15 +101,29 @@ function pager(filter, offset, { total, works }) {
 		offset > 0 && to(Math.min(offset, total) - PAGE_SIZE, '← Newer'), offset + works.length < total && to(offset + PAGE_SIZE, 'Older →'));
 }
 
-export function workflows({ cluster, works, methods: durable, found, query }) {
+const describe = (filter) => Object.entries(filter).map(([name, value]) => `${name}: ${value}`).join(', ');
+
+/** The latest retries and cancellations of many workflows, and all that still run. */
+function progress(changes) {
+	const shown = changes.filter((one) => one.state !== 'DONE' || one.changed > 0).filter((one, index) => index < 3 || one.state === 'RUNNING');
+	return shown.length > 0 && card('Operations', table(shown, {
+		Operation: (one) => [one.operation, note(breakable(describe(filterOf(one.selection))))],
+		Status: (one) => [pill({ kind: KINDS[one.state] ?? 'bad', text: one.state.toLowerCase() }), one.reason && note(brief(one.reason))],
+		Workflows: (one) => (one.state === 'DONE' ? count(one.changed) : `${count(one.changed)} of about ${count(one.expected)}`),
+		Begun: (one) => ago(one.begun),
+		Ended: (one) => one.state !== 'RUNNING' && ago(one.updated),
+	}));
+}
+
+export function workflows({ cluster, works, methods: durable, found, changes, query }) {
 	if (!works?.count) {
 		return page('Workflows', works ? alert('warn', works.failure) : note('The application has no @Durable methods.'));
 	}
 	const filter = filterOf(query);
 	const cause = works.causes.find(({ key }) => key === filter.cause);
-	const which = Object.entries({ ...filter, ...(cause && { cause: brief(cause.reason) }) }).map(([name, value]) => `${name}: ${value}`).join(', ');
+	const which = describe({ ...filter, ...(cause && { cause: brief(cause.reason) }) });
 	const pages = () => pager(filter, Number(query.offset ?? 0), found);
-	return page('Workflows', counts(works, durable, filter.state),
+	return page('Workflows', counts(works, durable, filter.state), progress(changes),
 		methods(durable.filter(({ method }) => method === filter.method || Object.keys(filter).length === 0), cluster),
 		filter.cause && card('With this cause', cause && h('ul', { class: 'history' }, group(cause, false)),
 			h('a', { href: href('workflows', { ...filter, cause: null }) }, 'Show workflows with any cause')),

@@ -131,6 +131,26 @@ class DurableWorkEndpointTests {
 	}
 
 	@Test
+	void anOperatorListsCountsAndCancelsWhatIsQueued() throws Exception {
+		start("queue-begun", "book");
+		awaitStatus("queue-begun", "WAITING", "waits for an answer");
+		DurableWork work = application.getBean(DurableWork.class);
+		work.pause("orders.fulfil").join();
+		start("queue-new", "book");
+
+		assertThat(send(HttpRequest.newBuilder(uri("?state=queued"))).body()).contains("queue-new")
+			.doesNotContain("queue-begun");
+		assertThat(send(HttpRequest.newBuilder(uri("?view=latest&state=queued&prefix=queue-"))).body())
+			.contains("\"total\":1,");
+		assertThat(post(Map.of("operation", "cancel-all", "state", "queued", "prefix", "queue-")).body())
+			.contains("being undone: 1");
+		assertThat(JsonPath.<Map<String, Object>>read(send(HttpRequest.newBuilder(uri("?view=changes"))).body(),
+				"$.changes[0]"))
+			.containsAllEntriesOf(Map.of("operation", "cancel-all", "state", "DONE", "changed", 1));
+		work.resume("orders.fulfil").join();
+	}
+
+	@Test
 	void anOperatorPostsRecordsAndSeesTheSteps() throws Exception {
 		DurableWork work = application.getBean(DurableWork.class);
 		work.start("review", Orders::review, "book").join();

@@ -94,6 +94,9 @@ class ConsoleOnDatabaseIT {
 		browser.awaitText("dialog", "Cancel 4 workflows?");
 		browser.click("dialog button[value=yes]");
 		browser.awaitText(".verdict", "Workflows: 1 stuck.");
+		browser.clickWhereverItIs(".menu [href='#/workflows']");
+		browser.awaitText("main", "Operations", "cancel-all");
+		assertThat(browser.fits()).isTrue();
 	}
 
 	private static void seesJobsAndEffects(ConsoleBrowser browser) {

@@ -58,6 +58,8 @@ public final class DurableMethods implements SmartInitializingSingleton, SmartLi
 
 	private final ObjectProvider<WorkRunner> runners;
 
+	private volatile boolean awaitStarts = true;
+
 	/** The names of the methods, by their classes and themselves. */
 	private final Map<Map.Entry<Class<?>, Method>, String> names = new ConcurrentHashMap<>();
 
@@ -72,6 +74,14 @@ public final class DurableMethods implements SmartInitializingSingleton, SmartLi
 	public DurableMethods(ConfigurableListableBeanFactory beans, ObjectProvider<WorkRunner> runners) {
 		this.beans = beans;
 		this.runners = runners;
+	}
+
+	/**
+	 * Sets whether a commit waits until every instance knows the workflows that it has
+	 * started, as it does by default. Call it when this bean is created.
+	 */
+	public void awaitStarts(boolean wanted) {
+		this.awaitStarts = wanted;
 	}
 
 	/**
@@ -99,7 +109,7 @@ public final class DurableMethods implements SmartInitializingSingleton, SmartLi
 		new CronMethods(this.beans).addTo(this.runners);
 		if (isUsed() && ClassUtils.isPresent("org.springframework.transaction.PlatformTransactionManager",
 				getClass().getClassLoader())) {
-			SpringTransactions created = new SpringTransactions(this.beans, this.runners.getObject());
+			SpringTransactions created = new SpringTransactions(this.beans, this.runners.getObject(), this.awaitStarts);
 			this.runners.getObject().transactions(created);
 			this.transactions = created;
 		}

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -50,6 +51,9 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 	/** As long as HikariCP lets a thread wait for a connection. */
 	private static final Duration TURN_PATIENCE = Duration.ofSeconds(30);
 
+	/** Further commits wait for the cluster, so that the relay does not fall behind. */
+	private static final int MAX_UNAWAITED = 1000;
+
 	private final ListableBeanFactory beans;
 
 	private final TransactionStarts.Outbox outbox;
@@ -64,8 +68,12 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 
 	private final StepConnections connections = new StepConnections();
 
-	/** Finds the transaction manager of an application. */
 	SpringTransactions(ListableBeanFactory beans, WorkRunner runner) {
+		this(beans, runner, true);
+	}
+
+	/** Finds the transaction manager of an application. */
+	SpringTransactions(ListableBeanFactory beans, WorkRunner runner, boolean awaitStarts) {
 		this.beans = beans;
 		PlatformTransactionManager manager = beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique();
 		OmniPaxosNode node = beans.getBeanProvider(OmniPaxosNode.class).getIfUnique();
@@ -77,7 +85,7 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 				: null;
 		this.relay = (this.tables != null) ? new StartRelay(this.tables, runner) : null;
 		this.outbox = new TransactionStarts.Outbox((DeferredStarts) runner.work(), this.tables, this.relay,
-				new AtomicBoolean(), new AtomicBoolean());
+				new Semaphore(awaitStarts ? 0 : MAX_UNAWAITED), new AtomicBoolean(), new AtomicBoolean());
 		this.turns = new StepTurns(
 				(this.tables != null) ? maxSteps(this.tables.dataSource(), beans) : Integer.MAX_VALUE, TURN_PATIENCE);
 		PlainCommitListener.observe(beans);
@@ -171,6 +179,11 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 	@Override
 	public void deferAll(List<String> starts, Consumer<CompletableFuture<?>> committed) {
 		TransactionStarts.current(this.outbox).add(starts, committed);
+	}
+
+	@Override
+	public void keepOrder() {
+		TransactionStarts.current(this.outbox).keepOrder();
 	}
 
 	@Override

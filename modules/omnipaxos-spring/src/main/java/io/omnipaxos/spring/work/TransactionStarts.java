@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -60,6 +61,11 @@ final class TransactionStarts implements TransactionSynchronization {
 	/** Completes with that, or when it is too late to wait for it. */
 	private CompletableFuture<?> awaited = this.passed;
 
+	/** How many batches are known to have their rows where the relay looks. */
+	private int forRelay;
+
+	private boolean ordered;
+
 	private TransactionStarts(Outbox outbox) {
 		this.outbox = outbox;
 	}
@@ -80,11 +86,18 @@ final class TransactionStarts implements TransactionSynchronization {
 		return this.released;
 	}
 
+	/** The next starts must not be overtaken by later ones of their caller. */
+	void keepOrder() {
+		this.ordered = true;
+	}
+
 	void add(List<String> starts, Consumer<CompletableFuture<?>> committed) {
 		List<String> texts = (this.evicting != null)
 				? starts.stream().map((start) -> this.outbox.cluster().hold(start, this.hold)).toList() : starts;
 		WorkTables tables = this.outbox.tables();
-		List<String> keys = (tables != null) ? tables.addStarts(texts) : List.of();
+		boolean waits = this.ordered || this.outbox.unawaited().availablePermits() == 0;
+		List<String> keys = (tables == null) ? List.of()
+				: waits ? tables.addStarts(texts) : tables.addStarts(texts, () -> this.forRelay++);
 		this.batches.add(new Batch(new ArrayList<>(texts), keys, committed, new CompletableFuture<>()));
 		if (!keys.isEmpty()) {
 			return;
@@ -141,8 +154,13 @@ final class TransactionStarts implements TransactionSynchronization {
 	 * an exception.
 	 */
 	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
 	public void afterCommit() {
 		committed();
+		if (this.forRelay > 0 && this.forRelay == this.batches.size() && this.outbox.unawaited().tryAcquire()) {
+			leaveRowsToRelay().thenRun(this.outbox.unawaited()::release);
+			return;
+		}
 		List<String> keys = this.batches.stream().map(Batch::key).filter(Objects::nonNull).toList();
 		try {
 			this.rows = keys.isEmpty() ? Map.of() : Objects.requireNonNull(this.outbox.tables()).findStarts(keys);
@@ -207,11 +225,11 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	/** The relay may need the connection of this thread, so nothing waits for it. */
-	@SuppressWarnings("FutureReturnValueIgnored")
-	private void leaveRowsToRelay() {
+	private CompletableFuture<Void> leaveRowsToRelay() {
 		List<Batch> left = this.batches.stream().filter((batch) -> batch.key() != null).toList();
 		this.batches.removeIf((batch) -> batch.key() != null);
-		relay().request().thenRun(() -> left.forEach((batch) -> batch.passed().complete(true)));
+		left.forEach((batch) -> batch.texts().clear());
+		return relay().request().thenRun(() -> left.forEach((batch) -> batch.passed().complete(true)));
 	}
 
 	private StartRelay relay() {
@@ -261,8 +279,13 @@ final class TransactionStarts implements TransactionSynchronization {
 		this.awaited = this.passed.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
-	/** What the transactions of an application share. Without JDBC, it has no tables. */
-	record Outbox(DeferredStarts cluster, @Nullable WorkTables tables, @Nullable StartRelay relay,
+	/**
+	 * What the transactions of an application share. Without JDBC, it has no tables.
+	 *
+	 * @param unawaited has a permit for each further commit that may leave its starts to
+	 * the relay
+	 */
+	record Outbox(DeferredStarts cluster, @Nullable WorkTables tables, @Nullable StartRelay relay, Semaphore unawaited,
 			AtomicBoolean warnedOfNoRow, AtomicBoolean warnedOfTenants) {
 	}
 

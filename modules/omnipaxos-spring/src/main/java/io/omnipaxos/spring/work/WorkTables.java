@@ -53,6 +53,11 @@ final class WorkTables {
 
 	private static final Logger logger = LoggerFactory.getLogger(WorkTables.class);
 
+	private static final String INSERT_STARTS = "INSERT INTO omnipaxos_work_start"
+			+ " (start_key, cluster_name, process_key, created_at, content) VALUES ";
+
+	private static final String START = "(?, ?, ?, ?, ?)";
+
 	private static final List<String> TABLES = List.of("omnipaxos_work_start", "omnipaxos_work_step");
 
 	/** The search for old steps reads all rows of a week. */
@@ -166,11 +171,17 @@ final class WorkTables {
 		}
 	}
 
+	List<String> addStarts(List<String> starts) {
+		return addStarts(starts, null);
+	}
+
 	/**
 	 * Adds starts to the current transaction.
+	 * @param ifForRelay is run if the relay will find the rows. Without it, nothing is
+	 * done to find that out
 	 * @return keys of their rows, or none if the transaction can't write any
 	 */
-	List<String> addStarts(List<String> starts) {
+	List<String> addStarts(List<String> starts, @Nullable Runnable ifForRelay) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				|| !TransactionSynchronizationManager.hasResource(dataSource()) || !isUsable()) {
 			return List.of();
@@ -184,7 +195,8 @@ final class WorkTables {
 		}
 		try {
 			this.joining.executeWithoutResult(
-					(status) -> this.transactions.inTransactionOfApplication((connection) -> insertStarts(rows)));
+					(status) -> this.transactions.inTransactionOfApplication((connection) -> (ifForRelay != null)
+							? insertAndLocate(connection, rows, ifForRelay) : insertStarts(rows)));
 			return keys;
 		}
 		catch (IllegalTransactionStateException ex) {
@@ -198,14 +210,30 @@ final class WorkTables {
 	 * MySQL's sends a batch row by row. Other servers may not take so many rows at once.
 	 */
 	private int insertStarts(List<Object[]> rows) {
-		String insert = "INSERT INTO omnipaxos_work_start (start_key, cluster_name, process_key, created_at, content)"
-				+ " VALUES ";
-		String row = "(?, ?, ?, ?, ?)";
 		return switch (this.transactions.server()) {
-			case POSTGRESQL, MYSQL, MARIADB ->
-				this.jdbc.update(insert + listOf(row, rows.size()), rows.stream().flatMap(Arrays::stream).toArray());
-			default -> this.jdbc.batchUpdate(insert + row, rows).length;
+			case POSTGRESQL, MYSQL, MARIADB -> this.jdbc.update(INSERT_STARTS + listOf(START, rows.size()),
+					rows.stream().flatMap(Arrays::stream).toArray());
+			default -> this.jdbc.batchUpdate(INSERT_STARTS + START, rows).length;
 		};
+	}
+
+	/** PostgreSQL's driver would need another round trip for the schema. */
+	private int insertAndLocate(Connection connection, List<Object[]> rows, Runnable ifForRelay) throws SQLException {
+		String schema;
+		if (this.transactions.isPostgreSql()) {
+			schema = this.jdbc
+				.queryForList(INSERT_STARTS + listOf(START, rows.size()) + " RETURNING current_schema()", String.class,
+						rows.stream().flatMap(Arrays::stream).toArray())
+				.get(0);
+		}
+		else {
+			insertStarts(rows);
+			schema = connection.getSchema();
+		}
+		if (locate(connection, schema) == Committed.FOR_RELAY) {
+			ifForRelay.run();
+		}
+		return rows.size();
 	}
 
 	private static String listOf(String placeholder, int count) {

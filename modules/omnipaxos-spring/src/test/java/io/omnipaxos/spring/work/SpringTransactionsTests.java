@@ -101,6 +101,10 @@ class SpringTransactionsTests {
 		return new JdbcTransactionManager(database);
 	}
 
+	boolean awaitsStarts() {
+		return true;
+	}
+
 	@BeforeEach
 	void start() {
 		this.jdbc.execute("CREATE TABLE booking (name VARCHAR(100))");
@@ -108,13 +112,25 @@ class SpringTransactionsTests {
 		this.context.registerBean(PlatformTransactionManager.class, () -> this.manager);
 		this.context.registerBean(Orders.class,
 				() -> new Orders(this.jdbc, this.transactions, new AtomicInteger(), new CompletableFuture<>()));
-		this.context.registerBean(DurableMethods.class, () -> new DurableMethods(this.context.getBeanFactory(),
-				this.context.getBeanProvider(WorkRunner.class)));
+		this.context.registerBean(DurableMethods.class, () -> {
+			DurableMethods methods = new DurableMethods(this.context.getBeanFactory(),
+					this.context.getBeanProvider(WorkRunner.class));
+			methods.awaitStarts(awaitsStarts());
+			return methods;
+		});
 		this.context.register(Transactions.class);
 		this.context.registerBean(Stays.Rooms.class, () -> new Stays.Rooms(this.jdbc));
 		this.context.registerBean(Stays.class);
 		this.node.start();
 		this.context.refresh();
+	}
+
+	/** Until the relay has read the table, no start is left to it, even without room. */
+	void awaitRelay() {
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(this.context.getBean(DurableMethods.class))
+				.extracting("transactions.tables.relayPlace")
+				.isNotNull());
 	}
 
 	@AfterEach
@@ -165,11 +181,7 @@ class SpringTransactionsTests {
 	@Test
 	@Tag("long")
 	void aFullHeapRollsATransactionBackButKeepsAStartThatWasAccepted() {
-		// Until the relay has read the table, no start is left to it, even without room.
-		Awaitility.await()
-			.untilAsserted(() -> assertThat(this.context.getBean(DurableMethods.class))
-				.extracting("transactions.tables.relayPlace")
-				.isNotNull());
+		awaitRelay();
 		Room room = Room.of(this.node.log(WorkRunner.log()));
 		this.transactions.executeWithoutResult((status) -> {
 			get(this.work.start("accepted", Orders::fulfil, "book"));

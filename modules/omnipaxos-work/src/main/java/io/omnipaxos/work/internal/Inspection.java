@@ -52,6 +52,12 @@ public interface Inspection {
 	/** Cancels the selected workflows, and returns their number. */
 	CompletableFuture<Integer> cancel(Selection selection);
 
+	/**
+	 * Returns the retries and cancellations of many workflows in the last hour, the
+	 * latest first.
+	 */
+	CompletableFuture<List<ChangeRow>> changes();
+
 	/** Returns whether a workflow is known to take an answer or a message of a name. */
 	CompletableFuture<Expectation> expectation(String id, String name);
 
@@ -66,12 +72,18 @@ public interface Inspection {
 	/**
 	 * Selects workflows. A component that is {@code null} selects all.
 	 *
-	 * @param state name of a constant of {@code WorkStatus.State}
+	 * @param state name of a constant of {@code WorkStatus.State}, or {@link #QUEUED}
 	 * @param prefix beginning of the ids
 	 * @param cause {@linkplain Cause#key key} of a cause
 	 */
 	record Selection(@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
 			@Nullable String cause) {
+
+		/**
+		 * Stands for {@code WorkFilter.queued()}. An earlier release refuses it, whereas
+		 * it would ignore a new field.
+		 */
+		public static final String QUEUED = "QUEUED";
 
 		/** Selects all workflows. */
 		public static final Selection ALL = new Selection(null, null, null, null, null);

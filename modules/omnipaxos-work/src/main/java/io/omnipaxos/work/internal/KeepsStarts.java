@@ -11,4 +11,7 @@ public interface KeepsStarts {
 	 */
 	CompletableFuture<?> startsReleased();
 
+	/** Says that the next starts of this thread's transaction must not be overtaken. */
+	void keepOrder();
+
 }

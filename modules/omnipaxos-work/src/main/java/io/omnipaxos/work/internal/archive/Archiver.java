@@ -177,8 +177,7 @@ public final class Archiver {
 			works.history().ends.dropBefore(this.setup.clock.millis() - MINUTE.toMillis());
 		}
 		Room room = Room.of(this.table.log());
-		works.history().ends.spareBytes = (oldest && this.lookups.hasTable)
-				? Math.max(0, room.limit() - room.used()) / 4 : 0;
+		works.history().ends.spare((oldest && this.lookups.hasTable) ? Math.max(0, room.limit() - room.used()) / 4 : 0);
 		return new View(oldest, works.archive != null, works.archive != null && works.archive.evictions() > 0,
 				oldest && works.archive == null && isNeeded(works), works.finished.time());
 	}

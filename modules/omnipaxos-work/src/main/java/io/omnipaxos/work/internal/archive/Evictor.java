@@ -168,7 +168,7 @@ public final class Evictor {
 	public static List<StoredWork> copies(WorkTable works, Iterator<String> ids, long now) {
 		List<StoredWork> copies = RowWriter.copies(works, ids,
 				(id) -> !works.work(id).hasEnded() && Archive.canEvict(works, id, works.work(id)));
-		copies.forEach((copy) -> copy.fault = Diagnosis.faultOf(new Reports(works, now), copy));
+		copies.forEach((copy) -> copy.explain(Diagnosis.faultOf(new Reports(works, now), copy)));
 		return copies;
 	}
 

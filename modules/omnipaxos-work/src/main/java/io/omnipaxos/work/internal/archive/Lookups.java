@@ -25,6 +25,7 @@ import io.omnipaxos.work.internal.heap.Shares;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.state.Archive;
 import io.omnipaxos.work.internal.state.ArchiveCommand.Load;
+import io.omnipaxos.work.internal.state.Levels;
 import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.state.StoredWork.Columns;
 import io.omnipaxos.work.internal.state.Work;
@@ -83,6 +84,11 @@ public final class Lookups {
 
 	public boolean isInUse() {
 		return this.use == Use.YES && isOnDatabase();
+	}
+
+	/** Returns whether rows may be refused for lack of room. */
+	public boolean isHeapFull() {
+		return !this.admission.isBelow(Levels.START);
 	}
 
 	/** Notes whether a state that has caught up uses the database. */

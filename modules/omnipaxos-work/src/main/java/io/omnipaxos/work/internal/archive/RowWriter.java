@@ -77,8 +77,8 @@ public record RowWriter(Replicated<WorkTable> table, Setup setup, Lookups lookup
 			.collect(Collectors.toMap((copy) -> copy.id, (copy) -> copy));
 		for (WorkflowRow row : this.lookups.slow.call((rows) -> rows.rows(wanted.keySet())).join()) {
 			StoredWork copy = wanted.get(row.head().id());
-			if (copy != null && StoredWork.read(row).work.roundKey().equals(copy.work.roundKey())) {
-				copy.argument = row.argument();
+			if (copy != null) {
+				copy.recallArgument(row);
 			}
 		}
 		return copies;

@@ -14,8 +14,8 @@ import io.omnipaxos.support.internal.threads.Pools;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads for the application's code. None of them serves two works, so that no
- * thread-local value passes from one to another.
+ * Threads for the application's code. Unless the application asks for that, none of them
+ * serves two works, so that no thread-local value passes from one to another.
  */
 public final class Threads {
 
@@ -45,6 +45,13 @@ public final class Threads {
 		return thread;
 	}, null, true);
 
+	/** The start of a platform thread blocks its caller until the system has run it. */
+	private final Executor starter = Pools.limited(1, DaemonThread.detached(NAME + "starter"));
+
+	private final Executor pooled = Pools.elastic((task) -> create(this.platform.runs(), task));
+
+	private volatile boolean reusing;
+
 	private final AtomicInteger branches = new AtomicInteger();
 
 	private final AtomicInteger waiting = new AtomicInteger();
@@ -54,6 +61,11 @@ public final class Threads {
 	/** Chooses virtual threads if there are any, or platform threads. */
 	public void useVirtual(boolean virtual) {
 		this.factories = virtual ? virtualOrPlatform() : this.platform;
+	}
+
+	/** Lets a platform thread serve one run after the other. */
+	public void reuse(boolean reuse) {
+		this.reusing = reuse;
 	}
 
 	private Factories virtualOrPlatform() {
@@ -87,9 +99,26 @@ public final class Threads {
 		return this.callbacks;
 	}
 
-	/** Starts a thread for a run, which inherits nothing. */
+	/** Gives a run a thread, which inherits nothing from the caller. */
 	public void startRun(Runnable run) {
-		start(this.factories.runs(), run);
+		if (this.reusing && !areVirtual()) {
+			this.pooled.execute(run);
+		}
+		else {
+			start(this.factories.runs(), run);
+		}
+	}
+
+	/**
+	 * Runs code that {@linkplain #startRun starts runs}, without holding up the caller.
+	 */
+	public void startSoon(Runnable starts) {
+		if (areVirtual()) {
+			starts.run();
+		}
+		else {
+			this.starter.execute(starts);
+		}
 	}
 
 	/** Starts a thread that does not have to wait for steps that compute. */

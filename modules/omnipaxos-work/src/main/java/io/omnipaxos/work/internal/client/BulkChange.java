@@ -1,92 +1,172 @@
 package io.omnipaxos.work.internal.client;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
-import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
+import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkFilter;
+import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.archive.Lookups;
 import io.omnipaxos.work.internal.base.Portions;
-import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.client.Sweep.Direction;
+import io.omnipaxos.work.internal.client.Sweep.Found;
+import io.omnipaxos.work.internal.state.BulkChanges.Moment;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
-import org.jspecify.annotations.Nullable;
+import io.omnipaxos.work.internal.view.Reports;
 
 /**
- * Retries or cancels many works: first those in the heap, and then the rows, no faster
- * than they leave the heap again. It does one part after the other.
+ * Retries or cancels the works that existed at its call. It loads rows no faster than
+ * they leave the heap again. Its methods block, and are for one thread.
  */
 final class BulkChange {
 
 	private static final int AT_ONCE = 100;
 
-	private final Calls calls;
+	private static final long BYTES_AT_ONCE = 2 * Portions.BYTES;
 
-	private final Listings listings;
+	/** Longer than a running job has after its cancellation. */
+	private static final int LAST_CHANCE_SECONDS = 10;
+
+	private final DurableWork work;
+
+	private final Sweep sweep;
+
+	private final Calls calls;
 
 	private final Lookups lookups;
 
-	private final @Nullable String cause;
+	private final Moment call;
 
-	private final Function<String, CompletableFuture<Boolean>> change;
+	private final AtomicInteger changed;
 
-	/** The works that were in the heap at first, and may have a row by now. */
-	private final Set<String> first = new HashSet<>();
+	private final boolean onlyQueued;
 
 	/** The changed works that workers may hold, which keeps them in the heap. */
 	private final Set<String> held = new HashSet<>();
 
-	private int changed;
+	BulkChange(DurableWork work, Sweep sweep, Moment call, AtomicInteger changed) {
+		this.work = work;
+		this.sweep = sweep;
+		this.calls = sweep.listings().calls();
+		this.lookups = sweep.listings().lookups();
+		this.call = call;
+		this.changed = changed;
+		this.onlyQueued = sweep.filters().stream().allMatch(WorkFilter::isQueued);
+	}
+
+	void retryAll() {
+		this.sweep.forEach(Direction.OLDEST_FIRST, (any) -> true, true, (found) -> change(found,
+				(reports, id) -> !reports.isGivenUp(id), (id) -> this.work.retry(id).thenApply((done) -> true)));
+	}
+
+	/** A full heap has no room for rows until its own works are cancelled. */
+	void cancelAll() {
+		Set<String> first = new HashSet<>();
+		if (this.lookups.isHeapFull()) {
+			cancelAll(false, first::add);
+		}
+		cancelAll(true, (id) -> !first.contains(id));
+	}
 
 	/**
-	 * Creates one.
+	 * A queue is cancelled from its end, so that no work begins in the place of a
+	 * cancelled one. Failed works then queue for their keys to be undone, apart from
+	 * those whose compensation has only just failed.
+	 */
+	private void cancelAll(boolean withRows, Predicate<String> isNew) {
+		Consumer<List<Found>> action = (found) -> change(found.stream().filter((one) -> isNew.test(one.id())).toList(),
+				(reports, id) -> !this.onlyQueued || reports.table().work(id).awaitsFirstRun(reports.now()),
+				this::cancel);
+		this.sweep.where((filter) -> filter.state() != State.FAILED)
+			.forEach(Direction.LATEST_FIRST, (one) -> one.state != State.FAILED, withRows, action);
+		this.sweep.where((filter) -> !filter.isQueued() && (filter.state() == null || filter.state() == State.FAILED))
+			.forEach(Direction.OLDEST_FIRST, (one) -> one.state == State.FAILED && one.turn < this.call.index(),
+					withRows, action);
+	}
+
+	private CompletableFuture<Boolean> cancel(String id) {
+		return this.calls.unlessRefused(this.work.cancel(id)
+			.thenCompose((decided) -> this.onlyQueued ? staysCancelled(id) : CompletableFuture.completedFuture(true)),
+				id, Work::hasEnded, false);
+	}
+
+	/** A job that a worker has taken just before its cancellation may still succeed. */
+	private CompletableFuture<Boolean> staysCancelled(String id) {
+		return this.calls
+			.readLocal(id,
+					(reports) -> reports.find(id)
+						.filter((one) -> one.state == State.RUNNING && reports.table().isJob(one.method))
+						.isPresent())
+			.thenCompose((runs) -> !runs ? CompletableFuture.completedFuture(id)
+					: this.work.result(id, Object.class)
+						.orTimeout(LAST_CHANCE_SECONDS, TimeUnit.SECONDS)
+						.handle((result, failure) -> id))
+			.thenCompose((ended) -> this.calls.readLocal(id,
+					(reports) -> reports.find(id).filter((one) -> one.state == State.DONE).isEmpty()));
+	}
+
+	/**
+	 * Changes some works in their order.
+	 * @param wanted is asked just before each change
 	 * @param change tells whether it has changed a work
 	 */
-	BulkChange(Calls calls, Setup setup, Lookups lookups, @Nullable String cause,
+	private void change(List<Found> found, BiPredicate<Reports, String> wanted,
 			Function<String, CompletableFuture<Boolean>> change) {
-		this.lookups = lookups;
-		this.calls = calls;
-		this.listings = new Listings(calls, setup, lookups);
-		this.cause = cause;
-		this.change = change;
-	}
-
-	/** Returns how many works it has changed. */
-	CompletableFuture<Integer> run(List<String> inHeap, List<WorkFilter> filters) {
-		this.first.addAll(inHeap);
-		CompletableFuture<?> done = this.listings.inParts(Portions.of(inHeap, (id) -> 1, AT_ONCE), this::change);
-		for (WorkFilter filter : filters) {
-			done = done
-				.thenCompose(
-						(before) -> this.calls.readLocal((reports) -> Listings.selections(reports, filter, this.cause)))
-				.thenCompose((all) -> this.listings.eachOf(all, (one) -> changeRows(one, filter, "")));
+		List<Found> existing = found.stream().filter((one) -> one.seniority().isBefore(this.call)).toList();
+		for (List<Found> part : Portions.of(existing, (one) -> Math.max(one.length(), BYTES_AT_ONCE / AT_ONCE),
+				BYTES_AT_ONCE)) {
+			Map<Object, CompletableFuture<?>> lanes = new HashMap<>();
+			for (Target target : load(part.stream().map(Found::id).toList(), wanted)) {
+				lanes.put(target.lane(),
+						lanes.getOrDefault(target.lane(), CompletableFuture.allOf())
+							.thenCompose((before) -> change.apply(target.id()))
+							.thenAccept((done) -> this.changed.addAndGet(done ? 1 : 0)));
+			}
+			CompletableFuture.allOf(lanes.values().toArray(CompletableFuture<?>[]::new)).join();
 		}
-		return done.thenApply((all) -> this.changed);
 	}
 
-	private CompletableFuture<List<String>> changeRows(Selection selection, WorkFilter filter, String after) {
-		return this.listings.stored(selection, filter, this.cause, after, AT_ONCE, new ArrayList<>())
-			.thenCompose((heads) -> heads.isEmpty() ? CompletableFuture.completedFuture(List.<String>of())
-					: this.listings
-						.inParts(Portions.of(heads.stream().filter((head) -> !this.first.contains(head.id())).toList(),
-								Head::length, 2 * Portions.BYTES), this::changeWhenThereIsRoom)
-						.thenCompose((part) -> changeRows(selection, filter, heads.get(heads.size() - 1).id())));
+	private List<Target> load(List<String> ids, BiPredicate<Reports, String> wanted) {
+		List<String> absent = this.calls.readLocal((reports) -> {
+			anyHeld(reports.table());
+			return ids.stream().filter(reports.table()::isInDatabase).toList();
+		}).join();
+		if (!absent.isEmpty()) {
+			this.lookups.brake.pass(this::anyHeld).join();
+			this.lookups.loadAll(absent).join();
+			this.held.addAll(absent);
+		}
+		return ids.stream()
+			.map((id) -> this.lookups.whileLoaded(id,
+					() -> this.calls.readLocal((reports) -> target(reports, id, wanted))))
+			.toList()
+			.stream()
+			.flatMap((target) -> target.join().stream())
+			.toList();
 	}
 
-	private CompletableFuture<List<String>> changeWhenThereIsRoom(List<Head> part) {
-		List<String> ids = part.stream().map(Head::id).toList();
-		return this.calls.readLocal((reports) -> anyHeld(reports.table()))
-			.thenCompose((any) -> this.lookups.brake.pass(this::anyHeld))
-			.thenCompose((passed) -> this.lookups.loadAll(ids))
-			.thenCompose((loaded) -> {
-				this.held.addAll(ids);
-				return change(ids);
-			});
+	private static Optional<Target> target(Reports reports, String id, BiPredicate<Reports, String> wanted) {
+		WorkTable table = reports.table();
+		if (table.isInDatabase(id)) {
+			throw WorkTable.notLoaded(id);
+		}
+		return reports.find(id).filter((one) -> !one.hasEnded() && wanted.test(reports, id)).map((one) -> {
+			String key = (one.state != State.FAILED) ? null
+					: table.isExclusive(one) ? "" : table.keyLimits.digestOf(one);
+			return new Target(id, (key != null) ? List.of(one.method, key) : id);
+		});
 	}
 
 	private boolean anyHeld(WorkTable works) {
@@ -94,12 +174,14 @@ final class BulkChange {
 		return !this.held.isEmpty();
 	}
 
-	private CompletableFuture<List<String>> change(List<String> ids) {
-		List<CompletableFuture<Boolean>> changes = ids.stream().map(this.change).toList();
-		return CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new)).thenApply((done) -> {
-			this.changed += (int) changes.stream().filter(CompletableFuture::join).count();
-			return List.of();
-		});
+	/**
+	 * A work to be changed.
+	 *
+	 * @param lane is equal for failed works that will wait for each other. Each waits for
+	 * the change of the previous one, which has to be repeated if that has just left the
+	 * heap
+	 */
+	private record Target(String id, Object lane) {
 	}
 
 }

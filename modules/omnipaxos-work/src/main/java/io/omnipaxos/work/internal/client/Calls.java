@@ -19,7 +19,6 @@ import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
 import io.omnipaxos.work.internal.view.Reports;
-import io.omnipaxos.work.internal.view.RowReports;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +111,7 @@ public final class Calls {
 		if (reports.needsRow(id)) {
 			return () -> this.lookups.row(id)
 				.thenApply((row) -> row.map(StoredWork::read))
-				.thenCompose((row) -> readLocal((real) -> query.apply(RowReports.on(real, row.orElse(null)))));
+				.thenCompose((row) -> readLocal((real) -> query.apply(real.on(row.orElse(null)))));
 		}
 		R result = query.apply(reports);
 		return () -> CompletableFuture.completedFuture(result);

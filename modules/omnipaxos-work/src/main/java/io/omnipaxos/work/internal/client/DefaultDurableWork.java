@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
@@ -204,7 +203,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 	}
 
 	private List<String> deferAll(WorkTransactions transactions, Queue<List<Start>> portions) {
-		reserveIn(transactions, portions.stream().flatMap(List::stream));
+		reserveIn(transactions, portions.stream().flatMap(List::stream).toList());
 		List<String> ids = portions.stream().flatMap(List::stream).map(Start::id).toList();
 		while (!portions.isEmpty()) {
 			deferPortion(transactions, portions.remove());
@@ -212,10 +211,13 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 		return ids;
 	}
 
-	private void reserveIn(WorkTransactions transactions, Stream<Start> added) {
-		long bytes = added.mapToLong((start) -> StartBudget.bytesOf(start, true)).sum();
+	private void reserveIn(WorkTransactions transactions, List<Start> added) {
+		long bytes = added.stream().mapToLong((start) -> StartBudget.bytesOf(start, true)).sum();
 		if (bytes > 0 && transactions instanceof KeepsStarts keeping) {
 			this.budget.reserve(bytes, keeping.startsReleased());
+			if (added.stream().anyMatch(this.starts::isOrdered)) {
+				keeping.keepOrder();
+			}
 		}
 	}
 
@@ -238,7 +240,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 			// A failed future would let the transaction commit without its workflow.
 			throw this.admission.refusalOfStart(start.id());
 		}
-		reserveIn(transactions, Stream.of(start));
+		reserveIn(transactions, List.of(start));
 		long seen = this.starts.evictions();
 		transactions.defer(start.text(), (passed) -> {
 			this.calls.add(start.id(), passed);
@@ -418,7 +420,7 @@ public final class DefaultDurableWork implements DurableWork, Inspection.Source,
 
 	@Override
 	public Inspector inspection() {
-		return new Inspector(this, this.calls, this.setup, this.lookups, this.runs, this.timetables);
+		return new Inspector(this, this.table, this.calls, this.setup, this.lookups, this.runs, this.timetables);
 	}
 
 	@Override

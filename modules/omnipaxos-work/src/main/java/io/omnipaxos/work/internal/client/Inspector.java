@@ -13,15 +13,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.WorkDetails;
@@ -53,8 +55,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param work changes a single work
  */
-public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups lookups, Runs runs,
-		Map<String, Timetable> timetables) implements Inspection {
+public record Inspector(DurableWork work, Replicated<WorkTable> table, Calls calls, Setup setup, Lookups lookups,
+		Runs runs, Map<String, Timetable> timetables) implements Inspection {
 
 	private static final Logger logger = LoggerFactory.getLogger(Inspector.class);
 
@@ -123,7 +125,7 @@ public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups look
 	public CompletableFuture<Listing> latest(Selection selection, int skipped, int most) {
 		WorkFilter filter = filter(selection);
 		String cause = selection.cause();
-		return this.calls.readLocal((reports) -> candidates(reports, filter, cause).toList())
+		return this.calls.readLocal((reports) -> new Diagnosis(reports).candidates(filter, cause).toList())
 			.thenCompose((ids) -> readEach(ids,
 					(reports, id) -> Optional.of(reports.table().work(id))
 						.filter((one) -> new Diagnosis(reports).hasCause(id, cause))
@@ -139,10 +141,11 @@ public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups look
 		return this.calls.readLocal((reports) -> Listings.selections(reports, filter, cause))
 			.thenCompose((rows) -> rows.isEmpty() ? CompletableFuture.completedFuture(new Started(times, times.size()))
 					: listings().latest(rows, filter, cause, most)
-						.thenCombine(listings().countStored(rows, filter, cause), (heads, count) -> {
-							heads.forEach((head) -> times.putIfAbsent(head.id(), head.started()));
-							return new Started(times, Math.max(times.size(), inHeap.size() + count));
-						}));
+						.thenCombine(filter.isQueued() ? listings().countEach(rows, filter, times.keySet())
+								: listings().countStored(rows, filter, cause), (heads, count) -> {
+									heads.forEach((head) -> times.putIfAbsent(head.id(), head.started()));
+									return new Started(times, Math.max(times.size(), inHeap.size() + count));
+								}));
 	}
 
 	private Listings listings() {
@@ -167,16 +170,15 @@ public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups look
 			.toList();
 	}
 
-	private static WorkFilter filter(Selection selection) {
+	/** Returns the filter of a selection, which leaves out its cause. */
+	public static WorkFilter filter(Selection selection) {
 		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(selection.prefix(), ""));
-		filter = (selection.state() != null) ? filter.inState(State.valueOf(selection.state())) : filter;
+		String state = selection.state();
+		if (state != null) {
+			filter = state.equals(Selection.QUEUED) ? filter.queued() : filter.inState(State.valueOf(state));
+		}
 		filter = (selection.method() != null) ? filter.ofMethod(selection.method()) : filter;
 		return (selection.step() != null) ? filter.atStep(selection.step()) : filter;
-	}
-
-	private static Stream<String> candidates(Reports reports, WorkFilter filter, @Nullable String cause) {
-		return (cause == null) ? reports.ids(filter)
-				: reports.ids(filter).filter(new Diagnosis(reports).suspects().collect(Collectors.toSet())::contains);
 	}
 
 	@Override
@@ -249,14 +251,12 @@ public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups look
 	}
 
 	CompletableFuture<Integer> retry(WorkFilter filter, @Nullable String cause) {
-		if (filter.state() != null && !Set.of(State.FAILED, State.STUCK, State.WAITING).contains(filter.state())) {
+		if (filter.isQueued() || (filter.state() != null
+				&& !Set.of(State.FAILED, State.STUCK, State.WAITING).contains(filter.state()))) {
 			throw new IllegalArgumentException(
 					"Only workflows that have failed, are stuck or wait can be retried, and no others: " + filter);
 		}
-		return changeAll(filter, cause,
-				(id) -> this.lookups.whileLoaded(id, () -> this.calls.readLocal((reports) -> reports.isGivenUp(id)))
-					.thenCompose((givenUp) -> givenUp ? CompletableFuture.completedFuture(false)
-							: this.work.retry(id).thenApply((done) -> true)));
+		return changeAll("retry-all", filter, cause, BulkChange::retryAll);
 	}
 
 	@Override
@@ -268,23 +268,29 @@ public record Inspector(DurableWork work, Calls calls, Setup setup, Lookups look
 		if (filter.state() == State.DONE || filter.state() == State.CANCELLED) {
 			throw new IllegalArgumentException("Workflows that have ended can't be cancelled: " + filter);
 		}
-		return changeAll(filter, cause, (id) -> this.calls.unlessRefused(this.work.cancel(id).thenApply((done) -> true),
-				id, Work::hasEnded, false));
+		return changeAll("cancel-all", filter, cause, BulkChange::cancelAll);
 	}
 
 	/**
 	 * Without a state or a cause, only works that have failed or are stuck are changed.
 	 */
-	private CompletableFuture<Integer> changeAll(WorkFilter filter, @Nullable String cause,
-			Function<String, CompletableFuture<Boolean>> change) {
-		List<WorkFilter> filters = (filter.state() != null || cause != null) ? List.of(filter)
+	private CompletableFuture<Integer> changeAll(String operation, WorkFilter filter, @Nullable String cause,
+			Consumer<BulkChange> change) {
+		List<WorkFilter> filters = (filter.state() != null || filter.isQueued() || cause != null) ? List.of(filter)
 				: List.of(filter.inState(State.FAILED), filter.inState(State.STUCK));
-		return this.calls.forCaller(this.calls
-			.read((reports) -> filters.stream().flatMap((one) -> candidates(reports, one, cause)).toList())
-			.thenCompose((ids) -> listings().each(ids, (reports, id) -> Optional.of(id)
-				.filter((same) -> !reports.table().work(id).hasEnded() && new Diagnosis(reports).hasCause(id, cause))))
-			.thenCompose(
-					(ids) -> new BulkChange(this.calls, this.setup, this.lookups, cause, change).run(ids, filters)));
+		Sweep sweep = new Sweep(listings(), filters, cause);
+		ChangeProgress progress = new ChangeProgress(this.table, this.setup, operation,
+				new Selection(filter.isQueued() ? Selection.QUEUED : Objects.toString(filter.state(), null),
+						filter.method(), filter.idPrefix().isEmpty() ? null : filter.idPrefix(), filter.step(), cause));
+		return this.calls.forCaller(progress.run((call) -> {
+			progress.expected = sweep.estimate();
+			change.accept(new BulkChange(this.work, sweep, call, progress.changed));
+		}));
+	}
+
+	@Override
+	public CompletableFuture<List<ChangeRow>> changes() {
+		return this.table.readLocal((works) -> works.history().activity.changes.latest(this.setup.clock.instant()));
 	}
 
 	/** Leaves out the works that are forgotten meanwhile. */

@@ -7,29 +7,31 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.shared.WorkflowTable.Readiness;
 import io.omnipaxos.support.internal.shared.WorkflowTable.Selection;
 import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.archive.Lookups;
+import io.omnipaxos.work.internal.base.JobIds;
 import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.state.Archive;
+import io.omnipaxos.work.internal.state.Line;
 import io.omnipaxos.work.internal.state.RowCounts.Fault;
 import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.view.Diagnosis;
 import io.omnipaxos.work.internal.view.Diagnosis.Group;
 import io.omnipaxos.work.internal.view.Reports;
-import io.omnipaxos.work.internal.view.RowReports;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +74,7 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 					(part) -> ask((rows) -> rows.rows(part.stream().map(Head::id).toList()))
 						.thenApply((found) -> found.stream().map(StoredWork::read).toList())
 						.thenCompose((found) -> this.calls.readLocal((real) -> found.stream()
-							.flatMap((row) -> query.apply(RowReports.on(real, row), row.id).stream())
+							.flatMap((row) -> query.apply(real.on(row), row.id).stream())
 							.toList()))));
 	}
 
@@ -103,12 +105,19 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 		if (cause != null) {
 			return groups(reports, filter, cause)
 				.map((group) -> selection(filter.ofMethod(group.method()), group.rows()))
+				.distinct()
 				.toList();
 		}
 		List<Selection> selections = new ArrayList<>();
 		for (State state : statesOf(filter)) {
-			if (state == State.DONE || state == State.CANCELLED
-					|| methodsOf(archive, filter).anyMatch((method) -> archive.rows(method, state.name()) > 0)) {
+			if (state == State.WAITING || state == State.STUCK) {
+				methodsOf(archive, filter).filter((method) -> archive.rows(method, State.WAITING.name()) > 0)
+					.forEach((
+							method) -> amongWaiting(reports, filter.ofMethod(method), state, reports.isUnserved(method))
+								.ifPresent(selections::add));
+			}
+			if (state != State.WAITING && !filter.isQueued() && (state == State.DONE || state == State.CANCELLED
+					|| methodsOf(archive, filter).anyMatch((method) -> archive.rows(method, state.name()) > 0))) {
 				selections.add(selection(filter, state.name()));
 			}
 			methodsOf(archive, filter).filter(
@@ -116,6 +125,19 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 				.forEach((method) -> selections.add(selection(filter.ofMethod(method), StoredWork.QUEUED)));
 		}
 		return selections;
+	}
+
+	/**
+	 * Of the rows that say that they wait, those that could run are stuck without a
+	 * worker.
+	 */
+	private static Optional<Selection> amongWaiting(Reports reports, WorkFilter filter, State state, boolean unserved) {
+		Selection all = selection(filter, State.WAITING.name());
+		if (state == (unserved ? State.STUCK : State.WAITING)) {
+			return Optional.of((unserved || filter.isQueued()) ? all.with(new Readiness(true, reports.now())) : all);
+		}
+		return (unserved && !filter.isQueued()) ? Optional.of(all.with(new Readiness(false, reports.now())))
+				: Optional.empty();
 	}
 
 	private static Stream<Group> groups(Reports reports, WorkFilter filter, String cause) {
@@ -152,7 +174,9 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 		return this.calls
 			.readLocal((reports) -> Map.entry(reports.page(filter, after, most), selections(reports, filter, null)))
 			.thenCompose((heap) -> heap.getValue().isEmpty() ? CompletableFuture.completedFuture(heap.getKey())
-					: eachOf((filter.state() != null) ? heap.getValue() : List.of(selection(filter, null)),
+					: eachOf(
+							(filter.state() != null || filter.isQueued()) ? heap.getValue()
+									: List.of(selection(filter, null)),
 							(one) -> stored(one, filter, null, after, most, new ArrayList<>()))
 						.thenCompose((stored) -> {
 							TreeSet<String> ids = new TreeSet<>();
@@ -164,38 +188,49 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 	}
 
 	/** Runs a query for one selection after the other, and joins the results. */
-	<R> CompletableFuture<List<R>> eachOf(List<Selection> selections,
+	private <R> CompletableFuture<List<R>> eachOf(List<Selection> selections,
 			Function<Selection, CompletableFuture<List<R>>> query) {
 		return inParts(selections.stream().map(List::of).toList(), (one) -> query.apply(one.get(0)));
 	}
 
 	/** Adds selected rows in the order of their ids, until there are enough. */
-	CompletableFuture<List<Head>> stored(Selection selection, WorkFilter filter, @Nullable String cause, String after,
-			int enough, List<Head> found) {
+	private CompletableFuture<List<Head>> stored(Selection selection, WorkFilter filter, @Nullable String cause,
+			String after, int enough, List<Head> found) {
 		int asked = Math.min(enough, WorkflowTable.IDS_AT_ONCE);
 		return ask((rows) -> rows.page(selection, after, asked))
-			.thenCompose((heads) -> current(heads, filter).thenCompose((current) -> withCause(current, cause))
-				.thenComposeAsync((current) -> {
-					found.addAll(current);
-					return (heads.size() < asked || found.size() >= enough) ? CompletableFuture.completedFuture(found)
-							: stored(selection, filter, cause, heads.get(asked - 1).id(), enough, found);
-				}, this.setup.threads.callbacks()));
+			.thenCompose((heads) -> matching(heads, filter, cause).thenComposeAsync((current) -> {
+				found.addAll(current);
+				return (heads.size() < asked || found.size() >= enough) ? CompletableFuture.completedFuture(found)
+						: stored(selection, filter, cause, heads.get(asked - 1).id(), enough, found);
+			}, this.setup.threads.callbacks()));
 	}
 
-	/** Leaves out the works that have changed in the heap, and don't match any more. */
-	private CompletableFuture<List<Head>> current(List<Head> heads, WorkFilter filter) {
-		return this.calls.readLocal((reports) -> heads.stream()
-			.filter((head) -> !reports.table().works().containsKey(head.id()) || reports.matches(filter, head.id()))
-			.toList());
+	/**
+	 * Leaves out the works that have changed in the heap, and checks what no column
+	 * tells.
+	 */
+	private CompletableFuture<List<Head>> matching(List<Head> heads, WorkFilter filter, @Nullable String cause) {
+		return this.calls
+			.readLocal((reports) -> heads.stream()
+				.filter((head) -> cause != null || reports.table().works().containsKey(head.id())
+						|| (filter.isQueued() && !isQueuedJob(reports, head)))
+				.map(Head::id)
+				.toList())
+			.thenCompose((doubtful) -> each(doubtful,
+					(reports, id) -> Optional.of(id)
+						.filter((same) -> !reports.matches(filter, id) || !new Diagnosis(reports).hasCause(id, cause))))
+			.thenApply(Set::copyOf)
+			.thenApply((others) -> heads.stream().filter((head) -> !others.contains(head.id())).toList());
 	}
 
-	private CompletableFuture<List<Head>> withCause(List<Head> heads, @Nullable String cause) {
-		if (cause == null) {
-			return CompletableFuture.completedFuture(heads);
-		}
-		return each(heads.stream().map(Head::id).toList(),
-				(reports, id) -> Optional.of(id).filter((same) -> new Diagnosis(reports).hasCause(id, cause)))
-			.thenApply((ids) -> heads.stream().filter((head) -> ids.contains(head.id())).toList());
+	/**
+	 * Spares the rows of a large backlog from being read. A job that was taken back may
+	 * have been interrupted.
+	 */
+	private static boolean isQueuedJob(Reports reports, Head head) {
+		return reports.table().isJob(head.method()) && head.line().startsWith(Line.Kind.BACKLOG.prefix())
+				&& head.place() >= 0
+				&& JobIds.timeOf(head.id()).filter((time) -> time.toEpochMilli() > reports.now()).isEmpty();
 	}
 
 	/**
@@ -205,7 +240,15 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 	CompletableFuture<List<Head>> latest(List<Selection> selections, WorkFilter filter, @Nullable String cause,
 			int most) {
 		return eachOf(selections, (one) -> (cause != null) ? stored(one, filter, cause, "", most, new ArrayList<>())
-				: ask((rows) -> rows.latest(one, most)).thenCompose((heads) -> current(heads, filter)));
+				: latest(one, filter, most, most));
+	}
+
+	/** Asks for more rows while too many turn out not to be queued. */
+	private CompletableFuture<List<Head>> latest(Selection selection, WorkFilter filter, int wanted, int asked) {
+		return ask((rows) -> rows.latest(selection, asked))
+			.thenCompose((heads) -> matching(heads, filter, null).thenCompose((found) -> (filter.isQueued()
+					&& found.size() < wanted && heads.size() == asked && asked < MAX_COUNTED)
+							? latest(selection, filter, wanted, 2 * asked) : CompletableFuture.completedFuture(found)));
 	}
 
 	/**
@@ -221,10 +264,30 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 						(all, inHeap) -> (int) Math.max(0, all - inHeap)));
 	}
 
+	/**
+	 * Counts the selected works by visiting their rows, apart from some that are counted
+	 * already.
+	 */
+	CompletableFuture<Integer> countEach(List<Selection> selections, WorkFilter filter, Set<String> counted) {
+		return eachOf(selections, (one) -> countEach(one, filter, counted, "", 0).thenApply(List::of))
+			.thenApply((counts) -> counts.stream().mapToInt(Integer::intValue).sum());
+	}
+
+	private CompletableFuture<Integer> countEach(Selection selection, WorkFilter filter, Set<String> counted,
+			String after, int sum) {
+		return stored(selection, filter, null, after, WorkflowTable.IDS_AT_ONCE, new ArrayList<>())
+			.thenCompose((heads) -> {
+				int total = sum + (int) heads.stream().filter((head) -> !counted.contains(head.id())).count();
+				return (heads.size() < WorkflowTable.IDS_AT_ONCE || total >= MAX_COUNTED)
+						? CompletableFuture.completedFuture(total)
+						: countEach(selection, filter, counted, heads.get(heads.size() - 1).id(), total);
+			});
+	}
+
 	private static OptionalInt countOf(Reports reports, WorkFilter filter, @Nullable String cause) {
 		String method = filter.method();
 		State state = filter.state();
-		if (!filter.idPrefix().isEmpty() || filter.step() != null) {
+		if (!filter.idPrefix().isEmpty() || filter.step() != null || filter.isQueued()) {
 			return OptionalInt.empty();
 		}
 		if (cause != null) {

@@ -135,7 +135,7 @@ public final class Starts {
 	}
 
 	/** Returns whether a limit lets the works of a method run one after the other. */
-	private boolean isOrdered(Start start) {
+	boolean isOrdered(Start start) {
 		BeanMethod method = methodOf(start);
 		return method.keyLimit().most() > 0 || this.setup.limits.limit(method).atOnce() == 1;
 	}

@@ -174,6 +174,12 @@ public final class Journal {
 		this.branch.set(current);
 	}
 
+	/** The run has ended, and its thread may serve another one. */
+	void close() {
+		this.branch.remove();
+		this.branchThreads.shutdown();
+	}
+
 	/** Returns the branch of the calling thread, if it may call a step. */
 	Branch current(String call) {
 		Branch current = this.branch.get();

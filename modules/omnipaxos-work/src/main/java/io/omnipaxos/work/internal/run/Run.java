@@ -73,7 +73,7 @@ public final class Run {
 			logger.warn("The workflow '{}' failed", this.work.label(), LogLines.escape(ex));
 		}
 		finally {
-			this.journal.branchThreads.shutdown();
+			this.journal.close();
 		}
 	}
 

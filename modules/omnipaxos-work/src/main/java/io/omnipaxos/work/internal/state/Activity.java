@@ -23,6 +23,8 @@ public final class Activity {
 
 	public final UncountedEnds uncounted = new UncountedEnds();
 
+	public final BulkChanges changes = new BulkChanges();
+
 	public final Holds holds = new Holds();
 
 	/** How many works of each method have ended in each of its latest seconds. */

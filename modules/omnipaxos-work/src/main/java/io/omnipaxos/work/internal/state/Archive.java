@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Applied;
@@ -122,12 +123,28 @@ public final class Archive {
 			return known.of(state);
 		}
 		int others = known.of(StoredWork.QUEUED) + known.of(State.STUCK.name()) + known.of(State.FAILED.name());
-		return this.resting.getOrDefault(method, new Resting(0, 0)).works() - others
-				+ this.backlogs.entrySet()
-					.stream()
-					.filter((backlog) -> Backlog.methodOf(backlog.getKey()).equals(method))
-					.mapToInt((backlog) -> backlog.getValue().stored)
-					.sum();
+		return this.resting.getOrDefault(method, new Resting(0, 0)).works() - others + rowsInBacklogs(method);
+	}
+
+	/**
+	 * Returns how many of the waiting rows of a method are in a backlog, or wait for
+	 * their key.
+	 */
+	public int rowsBeforeQueue(String method) {
+		return rowsInBacklogs(method)
+				+ counts().getOrDefault(method, new RowCounts()).of(RowCounts.Trait.WAITS_FOR_KEY);
+	}
+
+	private int rowsInBacklogs(String method) {
+		return backlogs(method::equals).mapToInt((backlog) -> backlog.stored).sum();
+	}
+
+	/** Returns the backlogs of some methods, and of their keys. */
+	public Stream<Backlog> backlogs(Predicate<String> methods) {
+		return this.backlogs.entrySet()
+			.stream()
+			.filter((one) -> methods.test(Backlog.methodOf(one.getKey())))
+			.map(Map.Entry::getValue);
 	}
 
 	/** Returns the ids that have to return before any others. */

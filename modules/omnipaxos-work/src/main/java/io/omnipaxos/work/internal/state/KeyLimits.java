@@ -123,7 +123,7 @@ public final class KeyLimits {
 	}
 
 	/** Lets a table that only serves a query see the gates of a method in another one. */
-	public void share(KeyLimits other, String method) {
+	void share(KeyLimits other, String method) {
 		Optional.ofNullable(other.methods.get(method)).ifPresent((keys) -> this.methods.put(method, keys));
 	}
 
@@ -193,8 +193,20 @@ public final class KeyLimits {
 		return (gate != null && gate.queue.contains(id)) ? new TreeSet<>(gate.running) : Set.of();
 	}
 
+	/**
+	 * Returns the works of some methods that wait for their keys, also outside of the
+	 * heap.
+	 */
+	public Stream<String> waiting(Predicate<String> methods) {
+		return this.methods.entrySet()
+			.stream()
+			.filter((one) -> methods.test(one.getKey()))
+			.flatMap((one) -> one.getValue().gates().values().stream())
+			.flatMap((gate) -> gate.queue.stream());
+	}
+
 	/** Returns the digest of a work's key, unless its method has no limit for keys. */
-	@Nullable String digestOf(Work work) {
+	public @Nullable String digestOf(Work work) {
 		Keys keys = this.methods.get(work.method);
 		return (keys != null) ? keys.digestOf(work) : null;
 	}

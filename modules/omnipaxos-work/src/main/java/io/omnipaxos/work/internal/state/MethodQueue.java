@@ -1,7 +1,7 @@
 package io.omnipaxos.work.internal.state;
 
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,14 +67,19 @@ public final class MethodQueue {
 		return this.lanes.values().stream().map(Map::values).flatMap(Collection::stream);
 	}
 
+	/** Returns the works that avoid a worker, in their order. */
+	public Stream<String> failedAt(long worker) {
+		return this.lanes.getOrDefault(worker, Collections.emptyNavigableMap()).values().stream();
+	}
+
 	/** Returns the first work of each lane, in their order. */
 	public List<String> heads() {
-		return this.lanes.values()
-			.stream()
-			.map((lane) -> Objects.requireNonNull(lane.firstEntry()))
-			.sorted(Comparator.comparing(Map.Entry::getKey))
-			.map(Map.Entry::getValue)
-			.toList();
+		Map<Long, String> heads = new TreeMap<>();
+		for (NavigableMap<Long, String> lane : this.lanes.values()) {
+			Map.Entry<Long, String> first = Objects.requireNonNull(lane.firstEntry());
+			heads.put(first.getKey(), first.getValue());
+		}
+		return List.copyOf(heads.values());
 	}
 
 	public boolean hasRoom(long worker) {

@@ -2,7 +2,6 @@ package io.omnipaxos.work.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -133,11 +132,18 @@ public final class ReadyQueues {
 	 */
 	private static long workerFor(WorkTable table, MethodQueue queue, Work work) {
 		List<Long> able = table.workersWith(work.method);
-		return able.stream()
-			.filter((worker) -> worker != work.failedAt || able.size() == 1)
-			.filter((worker) -> queue.hasRoom(worker) || (work.cancelling && table.isJob(work.method)))
-			.min(Comparator.<Long>comparingInt(table::loadOf).thenComparing((worker) -> worker <= table.latest))
-			.orElse(Work.NONE);
+		long best = Work.NONE;
+		long lowest = Long.MAX_VALUE;
+		for (long worker : able) {
+			// Workers with the same load take turns.
+			long rank = 2L * table.loadOf(worker) + ((worker <= table.latest) ? 1 : 0);
+			if (rank < lowest && (worker != work.failedAt || able.size() == 1)
+					&& (queue.hasRoom(worker) || (work.cancelling && table.isJob(work.method)))) {
+				best = worker;
+				lowest = rank;
+			}
+		}
+		return best;
 	}
 
 	private static void enterGate(@Nullable Gate gate, MethodQueue queue, String id, Work work) {

@@ -84,6 +84,7 @@ public sealed interface RunCommand<R extends @Nullable Object> extends WorkComma
 			if (work == null) {
 				IncidentReport.receive(this, table, at);
 				BacklogReport.receive(this, table);
+				table.history().activity.changes.receive(this, at);
 				return Next.STOP;
 			}
 			work.runBy(this.code);

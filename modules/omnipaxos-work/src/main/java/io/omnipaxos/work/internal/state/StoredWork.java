@@ -122,6 +122,18 @@ public final class StoredWork {
 		return stored;
 	}
 
+	/** Adds why this copy of a work fails. */
+	public void explain(RowCounts.@Nullable Fault found) {
+		this.fault = found;
+	}
+
+	/** Gives this copy of a finished work the argument that its earlier row has. */
+	public void recallArgument(WorkflowRow earlier) {
+		if (read(earlier).work.roundKey().equals(this.work.roundKey())) {
+			this.argument = earlier.argument();
+		}
+	}
+
 	public static StoredWork read(WorkflowRow row) {
 		return read(new Columns(row.data(), row.argument(), row.outcome()));
 	}

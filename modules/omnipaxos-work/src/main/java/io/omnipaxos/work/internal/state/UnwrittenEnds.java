@@ -20,8 +20,7 @@ public final class UnwrittenEnds {
 
 	private long bytes;
 
-	/** The writer may keep so many bytes more, as no other node makes up for its loss. */
-	public long spareBytes;
+	private long spareBytes;
 
 	private boolean wanted = true;
 
@@ -34,6 +33,11 @@ public final class UnwrittenEnds {
 
 	public boolean has(String id) {
 		return this.ends.containsKey(id);
+	}
+
+	/** The writer may keep so many bytes more, as no other node makes up for its loss. */
+	public void spare(long more) {
+		this.spareBytes = more;
 	}
 
 	/** Keeps none from now on, because this node has no table. */

@@ -332,6 +332,19 @@ public final class Work implements Sparse, Cloneable {
 			.anyMatch((step) -> !step.getKey().equals(METHOD) && !step.getValue().isEarlyAnswer());
 	}
 
+	/**
+	 * Returns whether it is due, and only waits for its first run. After a crash, it may
+	 * have run without a trace.
+	 */
+	public boolean awaitsFirstRun(long now) {
+		return this.state == State.WAITING && !this.cancelling && this.starts == null && this.round == 0
+				&& this.steps.entrySet()
+					.stream()
+					.allMatch((step) -> step.getKey().equals(JobDelay.NAME)
+							? !step.getValue().isWaiting() || step.getValue().end() <= now
+							: step.getValue().isEarlyAnswer());
+	}
+
 	/** Forgets what its method has done, when it ends or restarts. */
 	void clearRound(Applied at) {
 		this.steps.clear();

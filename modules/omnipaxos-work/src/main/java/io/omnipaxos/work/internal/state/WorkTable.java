@@ -2,6 +2,7 @@ package io.omnipaxos.work.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,10 +132,36 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 		this.finished = new FinishedWorks(this, limits);
 	}
 
-	/** About 12,000 events. A worker that has missed some reads the table instead. */
+	/**
+	 * Returns a table for a query, with only the work of a row, or none, and what that
+	 * work waits for here.
+	 */
+	public WorkTable withOnly(@Nullable StoredWork row) {
+		WorkTable scratch = new WorkTable();
+		scratch.archive = new Archive();
+		scratch.retention = this.retention;
+		scratch.workers.putAll(this.workers);
+		scratch.gates.putAll(this.gates);
+		scratch.queues = new ReadyQueues();
+		if (row != null) {
+			row.addTo(scratch);
+			scratch.keyLimits.share(this.keyLimits, row.work.method);
+			if (this.awaitingRoom.contains(row.id)) {
+				scratch.awaitingRoom.add(row.id, Levels.FIRST_STEP);
+			}
+		}
+		return scratch;
+	}
+
+	/** About 6,000 events. A worker that has missed some reads the table instead. */
 	@Override
 	public long roomForEvents() {
 		return 2 << 20;
+	}
+
+	@Override
+	public boolean hasImmutableEvents() {
+		return true;
 	}
 
 	@Override
@@ -280,11 +307,13 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 
 	/** Returns the numbers of the workers that have a method. */
 	public List<Long> workersWith(String method) {
-		return this.workers.entrySet()
-			.stream()
-			.filter((worker) -> worker.getValue().methods().contains(method))
-			.map(Map.Entry::getKey)
-			.toList();
+		List<Long> able = new ArrayList<>();
+		for (Map.Entry<Long, Worker> worker : this.workers.entrySet()) {
+			if (worker.getValue().methods().contains(method)) {
+				able.add(worker.getKey());
+			}
+		}
+		return able;
 	}
 
 	/** Returns how many works a worker holds. */

@@ -5,12 +5,12 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.work.WorkFilter;
@@ -26,12 +26,12 @@ import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.data.Step.Phase;
 import io.omnipaxos.work.internal.state.Archive;
 import io.omnipaxos.work.internal.state.MethodQueue;
-import io.omnipaxos.work.internal.state.RowCounts;
 import io.omnipaxos.work.internal.state.RowCounts.Fault;
 import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.state.Stuck;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
+import io.omnipaxos.work.internal.state.Worker;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out why works fail. For the thread of a query. */
@@ -58,6 +58,15 @@ public record Diagnosis(Reports reports) {
 					Stream.concat(table().incidents().ids(),
 							table().ended().stream().filter((id) -> wasJustUndone(table().work(id)))))
 			.distinct();
+	}
+
+	/**
+	 * Returns the selected works in the heap. With a cause, these are only those that may
+	 * have it.
+	 */
+	public Stream<String> candidates(WorkFilter filter, @Nullable String cause) {
+		return (cause == null) ? this.reports.ids(filter)
+				: this.reports.ids(filter).filter(suspects().collect(Collectors.toSet())::contains);
 	}
 
 	private boolean wasJustUndone(Work work) {
@@ -97,7 +106,8 @@ public record Diagnosis(Reports reports) {
 		if (row.work.position != null || (row.incidents == null && row.work.state == State.WAITING)) {
 			return null;
 		}
-		Reports own = RowReports.on(reports, row);
+		Reports own = reports.on(row);
+		own.table().workers().put(Work.NONE, new Worker("", Set.of(row.work.method)));
 		own.table().dequeue(row.id, row.work);
 		return new Diagnosis(own).trouble(own.status(row.id))
 			.map((one) -> new Fault(one.cause(), one.reason(), one.line(), one.since().toEpochMilli()))
@@ -113,22 +123,29 @@ public record Diagnosis(Reports reports) {
 	public List<Group> stored() {
 		List<Group> groups = new ArrayList<>();
 		Archive archive = table().archive;
-		((archive != null) ? archive.counts() : Map.<String, RowCounts>of()).forEach((method, counts) -> {
-			boolean unserved = this.reports.stateOfQueued(method) == State.STUCK;
+		if (archive == null) {
+			return groups;
+		}
+		archive.counts().forEach((method, counts) -> {
+			boolean unserved = this.reports.isUnserved(method);
 			counts.causes.values().forEach((cause) -> cause.states.forEach((state, works) -> {
 				if (!unserved || !state.equals(StoredWork.QUEUED)) {
 					groups.add(new Group(cause.fault, cause.example, method,
 							state.equals(StoredWork.QUEUED) ? State.WAITING : State.valueOf(state), state, works));
 				}
 			}));
-			if (unserved && counts.of(StoredWork.QUEUED) > 0) {
-				table().queues(method::equals)
-					.flatMap(MethodQueue::ids)
-					.findFirst()
-					.flatMap((id) -> trouble(this.reports.status(id)))
-					.ifPresent((first) -> groups.add(first.group(StoredWork.QUEUED, counts.of(StoredWork.QUEUED))));
-			}
 		});
+		archive.methods()
+			.stream()
+			.filter(this.reports::isUnserved)
+			.forEach((method) -> table().queues(method::equals)
+				.flatMap(MethodQueue::ids)
+				.findFirst()
+				.flatMap((id) -> trouble(this.reports.status(id)))
+				.ifPresent((first) -> {
+					groups.add(first.group(StoredWork.QUEUED, archive.rows(method, StoredWork.QUEUED)));
+					groups.add(first.group(State.WAITING.name(), archive.rowsBeforeQueue(method)));
+				}));
 		return groups;
 	}
 
@@ -136,7 +153,8 @@ public record Diagnosis(Reports reports) {
 	Optional<Origin> origin(WorkStatus status) {
 		Work work = table().work(status.id());
 		boolean active = !work.hasEnded() && work.state != State.FAILED;
-		if (this.reports.lacksWorker(status.id(), work) || table().overdue().containsKey(status.id())) {
+		boolean onlyLacksWorker = table().isQueued(status.id(), work) && this.reports.lacksWorker(status.id(), work);
+		if (onlyLacksWorker || table().overdue().containsKey(status.id())) {
 			return Optional.empty();
 		}
 		return latest(status.id(),

@@ -16,10 +16,8 @@ import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.state.Activity;
 import io.omnipaxos.work.internal.state.Archive;
-import io.omnipaxos.work.internal.state.Backlog;
 import io.omnipaxos.work.internal.state.BacklogReport;
 import io.omnipaxos.work.internal.state.Gate;
-import io.omnipaxos.work.internal.state.RowCounts;
 import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
@@ -52,7 +50,9 @@ public record Queues(Reports reports) {
 	 */
 	public boolean isPaused(String method, Set<String> own) {
 		Set<String> names = names(own);
-		if (!names.contains(method)) {
+		Archive archive = table().archive;
+		if (!names.contains(method) && !table().hasQueued(method::equals)
+				&& (archive == null || !archive.methods().contains(method))) {
 			throw new WorkRefusedException(
 					"There is no durable method '%s'. The methods are %s".formatted(ForeignText.of(method), names));
 		}
@@ -74,8 +74,8 @@ public record Queues(Reports reports) {
 						.filter((backlog) -> work.since >= backlog.since())
 						.isPresent();
 		}
-		return work.position != null || (table().isQueued(id, work) && !this.reports.lacksWorker(id, work))
-				|| !table().keyLimits.holders(id, work).isEmpty();
+		return !this.reports.lacksWorker(id, work) && (work.position != null || table().isQueued(id, work)
+				|| !table().keyLimits.holders(id, work).isEmpty());
 	}
 
 	public List<MethodRow> rows(Set<String> own) {
@@ -88,26 +88,26 @@ public record Queues(Reports reports) {
 		});
 		Archive archive = table().archive;
 		if (archive != null) {
-			archive.resting
-				.forEach((method, resting) -> addRows(tallies.computeIfAbsent(method, (removed) -> new Tally()), method,
-						resting.works(), archive.counts().getOrDefault(method, new RowCounts())));
-			archive.backlogs
-				.forEach((name, backlog) -> tallies.computeIfAbsent(Backlog.methodOf(name), (removed) -> new Tally())
-					.queue(backlog.stored, (backlog.stored > 0) ? backlog.since : Long.MAX_VALUE));
+			archive.methods()
+				.forEach((method) -> addRows(tallies.computeIfAbsent(method, (removed) -> new Tally()), method,
+						archive));
 		}
 		return new TreeMap<>(tallies).entrySet().stream().map((one) -> row(one.getKey(), one.getValue())).toList();
 	}
 
 	/** The first works of a queue are in the heap, so they tell its age. */
-	private void addRows(Tally tally, String method, int rows, RowCounts counts) {
-		int unserved = (this.reports.stateOfQueued(method) == State.STUCK) ? counts.of(StoredWork.QUEUED) : 0;
-		int queued = counts.of(StoredWork.QUEUED) - unserved + counts.of(RowCounts.Trait.WAITS_FOR_KEY);
-		int stuck = counts.of(State.STUCK.name()) + unserved;
-		int failed = counts.of(State.FAILED.name());
-		tally.queue(queued, Long.MAX_VALUE);
-		tally.others.merge(State.STUCK, stuck, Integer::sum);
-		tally.others.merge(State.FAILED, failed, Integer::sum);
-		tally.others.merge(State.WAITING, rows - queued - stuck - failed, Integer::sum);
+	private void addRows(Tally tally, String method, Archive archive) {
+		if (!this.reports.isUnserved(method)) {
+			tally.queue(archive.rows(method, StoredWork.QUEUED) + archive.rowsBeforeQueue(method),
+					archive.backlogs(method::equals)
+						.filter((backlog) -> backlog.stored > 0)
+						.mapToLong((backlog) -> backlog.since)
+						.reduce(Long.MAX_VALUE, Math::min));
+		}
+		tally.others.merge(State.STUCK, this.reports.countStored(State.STUCK, method), Integer::sum);
+		tally.others.merge(State.FAILED, this.reports.countStored(State.FAILED, method), Integer::sum);
+		tally.others.merge(State.WAITING, archive.rows(method, State.WAITING.name()) - archive.rowsBeforeQueue(method),
+				Integer::sum);
 	}
 
 	private void add(Tally tally, String id, Work work) {

@@ -43,6 +43,11 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 		this(table, now, Set.of());
 	}
 
+	/** Lets a query that was written for the heap run on a row. */
+	public Reports on(@Nullable StoredWork row) {
+		return new Reports(this.table.withOnly(row), this.now, this.coming);
+	}
+
 	/** Returns a work, unless it is not known or has expired. */
 	public Optional<Work> find(String id) {
 		return Optional.ofNullable(this.table.works().get(id))
@@ -93,8 +98,22 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 	/** The same for the works of a method that have not ended. */
 	public int countStored(State state, String method) {
 		Archive archive = this.table.archive;
-		return (archive == null) ? 0 : archive.rows(method, state.name())
+		if (archive == null) {
+			return 0;
+		}
+		int unserved = isUnserved(method) ? archive.rowsBeforeQueue(method) : 0;
+		int rows = archive.rows(method, state.name())
 				+ ((stateOfQueued(method) == state) ? archive.rows(method, StoredWork.QUEUED) : 0);
+		return switch (state) {
+			case STUCK -> rows + unserved;
+			case WAITING -> rows - unserved;
+			default -> rows;
+		};
+	}
+
+	/** Returns whether no worker has a method, or is about to. */
+	public boolean isUnserved(String method) {
+		return stateOfQueued(method) == State.STUCK;
 	}
 
 	/** Returns the state that users see of the works in the queue of a method. */
@@ -134,15 +153,22 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 
 	/** Returns whether a work could run if a worker had its method. */
 	boolean lacksWorker(String id, Work work) {
-		return (this.table.queues != null)
-				? this.table.isQueued(id, work) && this.table.workersWith(work.method).isEmpty()
-				: this.table.unassigned().contains(id);
+		if (this.table.queues == null) {
+			return this.table.unassigned().contains(id);
+		}
+		return work.state == State.WAITING && (this.table.isQueued(id, work) || work.position != null
+				|| work.waitsForKey() || work.due() <= this.now) && this.table.workersWith(work.method).isEmpty();
 	}
 
 	private Stream<String> unassigned() {
-		return Stream
-			.concat(this.table.unassigned().stream(),
-					this.table.queues((method) -> this.table.workersWith(method).isEmpty()).flatMap(MethodQueue::ids))
+		Stream<String> queued = this.table.queues(this::isUnserved).flatMap(MethodQueue::ids);
+		Stream<String> inBacklogs = Stream.ofNullable(this.table.archive)
+			.flatMap((archive) -> archive.backlogs(this::isUnserved))
+			.flatMap((backlog) -> backlog.present.values().stream());
+		Stream<String> behindKeys = this.table.keyLimits.waiting(this::isUnserved)
+			.filter((id) -> this.table.works().containsKey(id) && this.table.work(id).waitsForKey());
+		return Stream.of(this.table.unassigned().stream(), queued, inBacklogs, behindKeys)
+			.flatMap((ids) -> ids)
 			.filter((id) -> !this.coming.contains(this.table.work(id).method));
 	}
 
@@ -186,6 +212,7 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 		String step = filter.step();
 		return id.startsWith(filter.idPrefix())
 				&& (filter.method() == null || filter.method().equals(this.table.work(id).method))
+				&& (!filter.isQueued() || this.table.work(id).awaitsFirstRun(this.now))
 				&& (step == null || step.equals(status(id).step()));
 	}
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each run of a session a new thread when the {@link Dispatcher} lets it begin. A
- * run waits for the previous one of its work on this node, which may belong to an earlier
+ * Gives each run of a session a thread when the {@link Dispatcher} lets it begin. A run
+ * waits for the previous one of its work on this node, which may belong to an earlier
  * session. Thread-safe.
  */
 public final class RunThreads {
@@ -90,7 +90,7 @@ public final class RunThreads {
 	 */
 	void add(Ticket run, boolean suspect) {
 		offer(run, suspect);
-		dispatch();
+		dispatchSoon();
 	}
 
 	/**
@@ -99,7 +99,7 @@ public final class RunThreads {
 	 */
 	void addAll(List<Ticket> added) {
 		added.forEach((run) -> offer(run, false));
-		dispatch();
+		dispatchSoon();
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -148,20 +148,42 @@ public final class RunThreads {
 	}
 
 	private void dispatch() {
-		List<Ticket> begun;
-		synchronized (this) {
-			begun = this.dispatcher.dispatch();
-			this.starting.addAll(begun);
+		start(next());
+	}
+
+	/** For the thread of the events, for which all results and further runs wait. */
+	private void dispatchSoon() {
+		List<Ticket> begun = next();
+		try {
+			if (!begun.isEmpty()) {
+				this.setup.threads.startSoon(() -> start(begun));
+			}
 		}
+		catch (OutOfMemoryError ex) {
+			begun.forEach((run) -> giveUp(run, ex));
+		}
+	}
+
+	private synchronized List<Ticket> next() {
+		List<Ticket> begun = this.dispatcher.dispatch();
+		this.starting.addAll(begun);
+		return begun;
+	}
+
+	private void start(List<Ticket> begun) {
 		for (Ticket run : begun) {
 			try {
 				this.setup.threads.startRun(() -> run(run));
 			}
 			catch (OutOfMemoryError ex) {
-				if (withdraw(run)) {
-					end(run, ex);
-				}
+				giveUp(run, ex);
 			}
+		}
+	}
+
+	private void giveUp(Ticket run, OutOfMemoryError noThread) {
+		if (withdraw(run)) {
+			end(run, noThread);
 		}
 	}
 

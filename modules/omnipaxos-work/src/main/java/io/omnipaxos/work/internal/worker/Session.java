@@ -124,7 +124,7 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 	 * @param worker number that the cluster has given to this node
 	 */
 	public Session(Replicated<WorkTable> table, ClusterLocks locks, ClusterLock lock, long worker, Runs runs,
-			Lookups lookups, Chores chores, Results results, EndedWorkers ended) {
+			Lookups lookups, Chores chores, Results results, EndedWorkers ended, OwnLimits limits) {
 		this.table = table;
 		this.locks = locks;
 		this.lock = lock;
@@ -136,7 +136,7 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 		this.worker = worker;
 		this.threads = new RunThreads(runs, this::run, this::failed, this::report);
 		this.reporter = new Reporter(table, this.setup, worker, this.threads);
-		this.upkeep = new Upkeep(table, runs, chores, worker, this.threads);
+		this.upkeep = new Upkeep(table, runs, chores, worker, this.threads, limits);
 		this.cancelled = new CancelledJobs(table, runs, worker, this.threads, this::run);
 		this.release = new ReleaseCheck(table, this, lookups, worker);
 		this.events = table.followEvents(WorkEvent.class, this.worker, this,

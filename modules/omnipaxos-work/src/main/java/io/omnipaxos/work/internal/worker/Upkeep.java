@@ -17,13 +17,11 @@ import io.omnipaxos.work.internal.run.Runs;
 import io.omnipaxos.work.internal.state.BacklogReport;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
-import io.omnipaxos.work.internal.state.WorkerCommand.Limit;
-import io.omnipaxos.work.internal.state.WorkerCommand.LimitKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a worker does every second. None of it waits for the cluster. */
-public final class Upkeep {
+final class Upkeep {
 
 	private static final Logger logger = LoggerFactory.getLogger(Upkeep.class);
 
@@ -42,31 +40,21 @@ public final class Upkeep {
 
 	private final RunThreads threads;
 
+	private final OwnLimits limits;
+
+	private final StalledRetries retries;
+
 	private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	Upkeep(Replicated<WorkTable> table, Runs runs, Chores chores, long worker, RunThreads threads) {
+	Upkeep(Replicated<WorkTable> table, Runs runs, Chores chores, long worker, RunThreads threads, OwnLimits limits) {
 		this.table = table;
 		this.runs = runs;
 		this.chores = chores;
 		this.setup = runs.setup;
 		this.worker = worker;
 		this.threads = threads;
-	}
-
-	/** Sets the limits of the methods of this node. */
-	public static CompletableFuture<Void> setLimits(Replicated<WorkTable> table, Setup setup) {
-		List<Limit> own = setup.offered().values().stream().map(setup.limits::limit).toList();
-		return table.read((works) -> own.stream().filter((limit) -> !limit.isSetIn(works)).toList())
-			.thenCompose((changed) -> CompletableFuture
-				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)))
-			.thenCompose((set) -> limitKeys(table, setup));
-	}
-
-	private static CompletableFuture<Void> limitKeys(Replicated<WorkTable> table, Setup setup) {
-		List<LimitKeys> own = setup.offered().values().stream().map(setup.limits::keyLimit).toList();
-		return table.readLocal((works) -> own.stream().filter((limit) -> !works.keyLimits.has(limit)).toList())
-			.thenCompose((changed) -> CompletableFuture
-				.allOf(changed.stream().map(table::submit).toArray(CompletableFuture<?>[]::new)));
+		this.limits = limits;
+		this.retries = new StalledRetries(runs, worker);
 	}
 
 	/** Does it, unless the previous turn is not over. */
@@ -78,6 +66,8 @@ public final class Upkeep {
 		tasks.add(noticeCancellations());
 		tasks.add(explainQueues());
 		tasks.add(reportBacklog());
+		tasks.add(this.limits.restore(this.worker));
+		tasks.add(this.retries.tick(this.table));
 		tasks.add(this.chores.tick(this.worker));
 		this.runs.inProgress.values()
 			.stream()

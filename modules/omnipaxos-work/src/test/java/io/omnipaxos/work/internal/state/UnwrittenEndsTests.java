@@ -13,7 +13,7 @@ class UnwrittenEndsTests {
 	void spareRoomKeepsMoreEndsOfABurst() {
 		long large = Runtime.getRuntime().maxMemory() / 24;
 		UnwrittenEnds ends = new UnwrittenEnds();
-		ends.spareBytes = large;
+		ends.spare(large);
 
 		List.of("a", "b", "c").forEach((id) -> ends.add(StoredWork.of(id, new Work()), large));
 

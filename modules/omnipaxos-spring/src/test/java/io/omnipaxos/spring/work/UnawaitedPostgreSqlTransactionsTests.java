@@ -1,0 +1,20 @@
+package io.omnipaxos.spring.work;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+
+/** The same in PostgreSQL, with commits that leave their starts to the relay. */
+@Tag("long")
+class UnawaitedPostgreSqlTransactionsTests extends PostgreSqlTransactionsTests {
+
+	@Override
+	boolean awaitsStarts() {
+		return false;
+	}
+
+	@BeforeEach
+	void letTheRelayBegin() {
+		awaitRelay();
+	}
+
+}
