@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -29,6 +30,8 @@ final class HttpStoreClient implements StoreClient {
 
 	private final URI key;
 
+	private final URL read;
+
 	private final Selector streams = Selector.open();
 
 	private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
@@ -37,11 +40,13 @@ final class HttpStoreClient implements StoreClient {
 
 	/**
 	 * Creates a client.
+	 * @param route the path below which it reads
 	 * @param lastId the latest event that any client of the cluster has received
 	 */
-	HttpStoreClient(String url, AtomicReference<String> lastId) throws IOException {
+	HttpStoreClient(String url, String route, AtomicReference<String> lastId) throws IOException {
 		this.lastId = lastId;
 		this.key = URI.create(url + "/kv/answer");
+		this.read = URI.create(url + route + "/answer").toURL();
 		DaemonThread.of(this::receive, "streams").start();
 	}
 
@@ -58,7 +63,7 @@ final class HttpStoreClient implements StoreClient {
 
 	@Override
 	public void read() throws IOException {
-		consume(this.key.toURL().openStream());
+		consume(this.read.openStream());
 	}
 
 	private static void consume(InputStream answer) throws IOException {

@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -66,27 +67,31 @@ public final class ServiceBenchmark {
 			List<String> program = List.of("-cp", System.getProperty("java.class.path"), SqlStore.class.getName());
 			try (SampleCluster sql = new SampleCluster(program, "/kv/answer",
 					Files.createDirectory(directory.resolve("sql")))) {
-				compare(READERS + " readers", Store.of(sql), etcd, this.warmUpRounds,
+				Store servlet = Store.of(sql, "servlet", "/servlet");
+				Store controller = Store.of(sql, "controller", "/kv");
+				compare(READERS + " readers", List.of(servlet, controller), etcd, this.warmUpRounds,
 						(clients) -> reads(clients, READERS));
-				compare("1 reader", Store.of(sql), etcd, 0, (clients) -> reads(clients, 1));
+				compare("1 reader", List.of(servlet, controller), etcd, this.warmUpRounds / 4,
+						(clients) -> reads(clients, 1));
 			}
 			try (SampleCluster sample = new SampleCluster(RestBenchmark.JAR,
 					Files.createDirectory(directory.resolve("sample")), "--omnipaxos.storage.jdbc.journal=true")) {
-				compare(WATCHERS + " watchers", Store.of(sample), etcd, this.warmUpRounds / 2, this::watches);
+				compare(WATCHERS + " watchers", List.of(Store.of(sample, "controller", "/kv")), etcd,
+						this.warmUpRounds / 2, this::watches);
 			}
 		}
 	}
 
-	private void compare(String what, Store ours, Store etcd, int warmUp, Load load) throws Exception {
+	private void compare(String what, List<Store> ours, Store etcd, int warmUp, Load load) throws Exception {
 		for (int round = 0; round < warmUp; round++) {
-			ours.measure(load);
+			ours.get(round % ours.size()).measure(load);
 			// Only the client of etcd has to be compiled.
-			if (round % 3 == 0) {
+			if (round % 5 == 0) {
 				etcd.measure(load);
 			}
 		}
 		for (int round = 0; round < ROUNDS; round++) {
-			for (Store store : List.of(ours, etcd)) {
+			for (Store store : Stream.concat(ours.stream(), Stream.of(etcd)).toList()) {
 				Histogram nanos = store.measure(load);
 				System.out.printf(Locale.ROOT, "| %s | %s | %,d | %.2f | %.2f |%n", what, store.name(),
 						nanos.getTotalCount() / this.seconds, nanos.getValueAtPercentile(50) / 1e6,
@@ -162,10 +167,10 @@ public final class ServiceBenchmark {
 
 	private record Store(String name, List<String> urls, Connector connector) {
 
-		static Store of(SampleCluster cluster) {
+		static Store of(SampleCluster cluster, String name, String route) {
 			AtomicReference<String> lastId = new AtomicReference<>("");
-			return new Store("OmniPaxos", cluster.nodes().stream().map(SampleNode::url).toList(),
-					(url) -> new HttpStoreClient(url, lastId));
+			return new Store("OmniPaxos, " + name, cluster.nodes().stream().map(SampleNode::url).toList(),
+					(url) -> new HttpStoreClient(url, route, lastId));
 		}
 
 		Histogram measure(Load load) throws Exception {

@@ -1,5 +1,6 @@
 package io.omnipaxos.benchmarks.sample;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
@@ -8,9 +9,14 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.spring.event.OnEvents;
 import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.event.Projections;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,6 +37,19 @@ public class SqlStore {
 					"omnipaxos.storage.jdbc.journal=true",
 					"spring.datasource.url=jdbc:h2:file:${kv.data-dir}/node-${node}")
 			.run(args);
+	}
+
+	/** The same read without Spring MVC. */
+	@Bean
+	ServletRegistrationBean<HttpServlet> servlet(Routes routes) {
+		return new ServletRegistrationBean<>(new HttpServlet() {
+
+			@Override
+			protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+				response.getOutputStream().print(routes.get(request.getPathInfo().substring(1)));
+			}
+
+		}, "/servlet/*");
 	}
 
 	@ReplicatedEntry

@@ -43,7 +43,7 @@ public record Line(Kind kind, String owner) {
 
 	/** Returns the value of the column {@code line}. */
 	public String name() {
-		return this.kind.prefix() + Texts.digest(this.owner);
+		return this.kind.name().toLowerCase(Locale.ROOT) + " " + Texts.digest(this.owner);
 	}
 
 	/** The names are stored, so they must not change. */
@@ -55,12 +55,7 @@ public record Line(Kind kind, String owner) {
 		/** All others, whether they are ready, sleep, retry, wait or have failed. */
 		RESTING,
 
-		BACKLOG;
-
-		/** Returns how the names of such lines begin. */
-		public String prefix() {
-			return name().toLowerCase(Locale.ROOT) + " ";
-		}
+		BACKLOG
 
 	}
 
