@@ -245,8 +245,11 @@ class ModuleRulesTests {
 	@Test
 	void onlyTheStateOfWorkflowsWritesItsFields() {
 		String state = "io.omnipaxos.work.internal.state";
-		noClasses().that().resideOutsideOfPackage(state).should()
-			.setFieldWhere(DescribedPredicate.describe("its class is of the state", (access) -> access.getTargetOwner().getPackageName().equals(state)))
+		noClasses().that()
+			.resideOutsideOfPackage(state)
+			.should()
+			.setFieldWhere(DescribedPredicate.describe("its class is of the state",
+					(access) -> access.getTargetOwner().getPackageName().equals(state)))
 			.check(Project.classesOf("omnipaxos-work"));
 	}
 

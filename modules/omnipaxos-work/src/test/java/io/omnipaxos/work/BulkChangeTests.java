@@ -22,6 +22,7 @@ import io.omnipaxos.work.internal.heap.Shares;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -131,6 +132,24 @@ class BulkChangeTests {
 				.containsExactly(100, 100);
 			assertThat(answer(work.cancelAll(WorkFilter.ALL))).isEqualTo(200);
 			assertThat(answer(work.count())).containsEntry(State.STUCK, 0).containsEntry(State.WAITING, 40);
+		}
+	}
+
+	@Test
+	void delayedJobsBehindABacklogWithoutAWorkerKeepWaiting() {
+		try (WorkCluster cluster = cluster(true)) {
+			DurableWork work = cluster.work(0);
+			answer(work.pause("bank.mail"));
+			answer(work.enqueueAll(Bank::mail, bookings(100)));
+			awaitRows(cluster, true, 100);
+			List<String> later = delayed(work, Duration.ofDays(1));
+			awaitRows(cluster, true, 40);
+			IntStream.range(0, 3).forEach((node) -> answer(cluster.stop(node)));
+
+			patiently().until(() -> answer(work.list(State.STUCK, 300)).size() == 100);
+			assertThat(answer(work.cancelAll(WorkFilter.ALL))).isEqualTo(100);
+			assertThat(answer(work.list(State.WAITING, 300))).extracting(WorkStatus::id)
+				.containsExactlyInAnyOrderElementsOf(later);
 		}
 	}
 

@@ -230,7 +230,7 @@ class SpringTransactionsTests {
 				inner.setRollbackOnly();
 			});
 		});
-		assertThat(get(this.work.list(WorkFilter.ALL, null, 9))).extracting(WorkStatus::id).containsExactly("outer");
+		assertThatOnlyStartIs("outer");
 	}
 
 	@Test
@@ -313,7 +313,7 @@ class SpringTransactionsTests {
 			get(this.work.start("small", Orders::fulfil, "book"));
 		});
 
-		assertThat(get(this.work.list(WorkFilter.ALL, null, 9))).extracting(WorkStatus::id).containsExactly("small");
+		assertThatOnlyStartIs("small");
 	}
 
 	@ParameterizedTest
@@ -328,6 +328,14 @@ class SpringTransactionsTests {
 		});
 
 		Awaitility.await().untilAsserted(() -> assertThat(this.work).extracting("budget.total").isEqualTo(0L));
+	}
+
+	/** Unlike a list, a question about an ID waits for its start. */
+	private void assertThatOnlyStartIs(String id) {
+		if (!awaitsStarts()) {
+			get(this.work.status(id));
+		}
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 9))).extracting(WorkStatus::id).containsExactly(id);
 	}
 
 	private void traceWith(int characters) {

@@ -260,8 +260,8 @@ final class JdbcWorkflowTable implements WorkflowTable {
 			.andIs("step", selection.step());
 		Readiness readiness = selection.readiness();
 		if (readiness != null) {
-			where = where.and(readiness.ready() ? "(step is null or place <= ?)" : "step is not null and place > ?",
-					readiness.time());
+			where = readiness.ready() ? where.and("(step is null or place <= ?)", readiness.time()) : where
+				.and("step is not null and (place > ? or line like ?)", readiness.time(), WorkflowRow.BACKLOG + "%");
 		}
 		return prefix.isEmpty() ? where
 				: where.and("id >= ? and id like ? escape '!'", prefix, prefix.replaceAll("[!%_]", "!$0") + "%");

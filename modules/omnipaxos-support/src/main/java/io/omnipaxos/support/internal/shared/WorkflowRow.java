@@ -18,6 +18,12 @@ public record WorkflowRow(Head head, @Nullable String step, @Nullable String arg
 	public static final String ENDED = "ended";
 
 	/**
+	 * How the lines of backlogs begin. Their places are no times, and are below all of
+	 * those.
+	 */
+	public static final String BACKLOG = "backlog ";
+
+	/**
 	 * What can be read of many rows at once. Times are milliseconds of the epoch.
 	 *
 	 * @param revision index of the last entry of the log that has changed the workflow

@@ -103,7 +103,7 @@ public interface WorkflowTable extends AutoCloseable {
 
 	/**
 	 * Selects either the rows that could run at a time, because they are due or at no
-	 * step, or all others.
+	 * step, or the others. A row in a backlog that is at a step may be of either kind.
 	 */
 	record Readiness(boolean ready, long time) {
 	}

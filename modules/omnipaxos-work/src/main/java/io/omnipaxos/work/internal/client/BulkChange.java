@@ -87,13 +87,25 @@ final class BulkChange {
 	 */
 	private void cancelAll(boolean withRows, Predicate<String> isNew) {
 		Consumer<List<Found>> action = (found) -> change(found.stream().filter((one) -> isNew.test(one.id())).toList(),
-				(reports, id) -> !this.onlyQueued || reports.table().work(id).awaitsFirstRun(reports.now()),
-				this::cancel);
+				this::isStillSelected, this::cancel);
 		this.sweep.where((filter) -> filter.state() != State.FAILED)
 			.forEach(Direction.LATEST_FIRST, (one) -> one.state != State.FAILED, withRows, action);
 		this.sweep.where((filter) -> !filter.isQueued() && (filter.state() == null || filter.state() == State.FAILED))
 			.forEach(Direction.OLDEST_FIRST, (one) -> one.state == State.FAILED && one.turn < this.call.index(),
 					withRows, action);
+	}
+
+	/**
+	 * A work is spared if it has begun, was retried, or has got its worker back since it
+	 * was found. But works change between running and waiting all the time, and so does
+	 * one that keeps failing.
+	 */
+	private boolean isStillSelected(Reports reports, String id) {
+		boolean keepsFailing = reports.table().work(id).stuckSince != null;
+		return this.sweep.filters()
+			.stream()
+			.anyMatch((filter) -> reports.matches(filter, id) || (!filter.isQueued() && filter.state() != State.FAILED
+					&& (filter.state() != State.STUCK || keepsFailing)));
 	}
 
 	private CompletableFuture<Boolean> cancel(String id) {

@@ -120,7 +120,8 @@ final class ChangeProgress {
 	private ChangeRow row(String state) {
 		int works = this.changed.get();
 		return new ChangeRow(this.id, this.operation, this.selection, this.setup.instance.get(), this.begun,
-				this.setup.clock.instant(), works, Math.max(works, this.expected), state, null);
+				this.setup.clock.instant(), works,
+				state.equals(ChangeRow.DONE) ? works : Math.max(works, this.expected), state, null);
 	}
 
 }

@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
 import io.omnipaxos.support.internal.shared.WorkflowTable.Readiness;
@@ -26,7 +27,6 @@ import io.omnipaxos.work.internal.base.JobIds;
 import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.method.Setup;
 import io.omnipaxos.work.internal.state.Archive;
-import io.omnipaxos.work.internal.state.Line;
 import io.omnipaxos.work.internal.state.RowCounts.Fault;
 import io.omnipaxos.work.internal.state.StoredWork;
 import io.omnipaxos.work.internal.view.Diagnosis;
@@ -212,8 +212,7 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 	private CompletableFuture<List<Head>> matching(List<Head> heads, WorkFilter filter, @Nullable String cause) {
 		return this.calls
 			.readLocal((reports) -> heads.stream()
-				.filter((head) -> cause != null || reports.table().works().containsKey(head.id())
-						|| (filter.isQueued() && !isQueuedJob(reports, head)))
+				.filter((head) -> cause != null || isDoubtful(reports, head, filter))
 				.map(Head::id)
 				.toList())
 			.thenCompose((doubtful) -> each(doubtful,
@@ -223,13 +222,18 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 			.thenApply((others) -> heads.stream().filter((head) -> !others.contains(head.id())).toList());
 	}
 
+	private static boolean isDoubtful(Reports reports, Head head, WorkFilter filter) {
+		boolean mayBeStuck = head.state().equals(State.WAITING.name()) && reports.isUnserved(head.method());
+		return reports.table().works().containsKey(head.id()) || (mayBeStuck && filter.state() == State.WAITING)
+				|| ((mayBeStuck || filter.isQueued()) && !isQueuedJob(reports, head));
+	}
+
 	/**
 	 * Spares the rows of a large backlog from being read. A job that was taken back may
 	 * have been interrupted.
 	 */
 	private static boolean isQueuedJob(Reports reports, Head head) {
-		return reports.table().isJob(head.method()) && head.line().startsWith(Line.Kind.BACKLOG.prefix())
-				&& head.place() >= 0
+		return reports.table().isJob(head.method()) && head.line().startsWith(WorkflowRow.BACKLOG) && head.place() >= 0
 				&& JobIds.timeOf(head.id()).filter((time) -> time.toEpochMilli() > reports.now()).isEmpty();
 	}
 
@@ -243,10 +247,10 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 				: latest(one, filter, most, most));
 	}
 
-	/** Asks for more rows while too many turn out not to be queued. */
+	/** Asks for more rows while too many turn out not to match. */
 	private CompletableFuture<List<Head>> latest(Selection selection, WorkFilter filter, int wanted, int asked) {
 		return ask((rows) -> rows.latest(selection, asked))
-			.thenCompose((heads) -> matching(heads, filter, null).thenCompose((found) -> (filter.isQueued()
+			.thenCompose((heads) -> matching(heads, filter, null).thenCompose((found) -> (selection.readiness() != null
 					&& found.size() < wanted && heads.size() == asked && asked < MAX_COUNTED)
 							? latest(selection, filter, wanted, 2 * asked) : CompletableFuture.completedFuture(found)));
 	}

@@ -338,11 +338,19 @@ public final class Work implements Sparse, Cloneable {
 	 */
 	public boolean awaitsFirstRun(long now) {
 		return this.state == State.WAITING && !this.cancelling && this.starts == null && this.round == 0
+				&& !isDelayed(now)
 				&& this.steps.entrySet()
 					.stream()
-					.allMatch((step) -> step.getKey().equals(JobDelay.NAME)
-							? !step.getValue().isWaiting() || step.getValue().end() <= now
-							: step.getValue().isEarlyAnswer());
+					.allMatch((step) -> step.getKey().equals(JobDelay.NAME) || step.getValue().isEarlyAnswer());
+	}
+
+	/**
+	 * Returns whether it is a job whose time has not come. Such a job may be in a
+	 * backlog.
+	 */
+	public boolean isDelayed(long now) {
+		Step delay = this.steps.get(JobDelay.NAME);
+		return delay != null && delay.isWaiting() && delay.end() > now;
 	}
 
 	/** Forgets what its method has done, when it ends or restarts. */

@@ -156,15 +156,18 @@ public record Reports(WorkTable table, long now, Set<String> coming) {
 		if (this.table.queues == null) {
 			return this.table.unassigned().contains(id);
 		}
-		return work.state == State.WAITING && (this.table.isQueued(id, work) || work.position != null
-				|| work.waitsForKey() || work.due() <= this.now) && this.table.workersWith(work.method).isEmpty();
+		return work.state == State.WAITING
+				&& (this.table.isQueued(id, work) || (work.position != null && !work.isDelayed(this.now))
+						|| work.waitsForKey() || work.due() <= this.now)
+				&& this.table.workersWith(work.method).isEmpty();
 	}
 
 	private Stream<String> unassigned() {
 		Stream<String> queued = this.table.queues(this::isUnserved).flatMap(MethodQueue::ids);
 		Stream<String> inBacklogs = Stream.ofNullable(this.table.archive)
 			.flatMap((archive) -> archive.backlogs(this::isUnserved))
-			.flatMap((backlog) -> backlog.present.values().stream());
+			.flatMap((backlog) -> backlog.present.values().stream())
+			.filter((id) -> !this.table.work(id).isDelayed(this.now));
 		Stream<String> behindKeys = this.table.keyLimits.waiting(this::isUnserved)
 			.filter((id) -> this.table.works().containsKey(id) && this.table.work(id).waitsForKey());
 		return Stream.of(this.table.unassigned().stream(), queued, inBacklogs, behindKeys)

@@ -16,8 +16,9 @@ import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
 
 /**
- * Lets a worker with room take the works that have failed there, when they have waited
- * too long for the others. The state keeps them away from it until a {@link Retry}.
+ * Lets a worker with room take the jobs that have failed there, when they have waited too
+ * long for the others. The state keeps them away from it until a {@link Retry}. Workflows
+ * are left alone, because that command would also accept a changed path of their steps.
  * <p>
  * This worker may be broken. So unless it has completed a work of the method meanwhile,
  * it only takes one at a time, and only while the others take none. For one thread at a
@@ -55,7 +56,12 @@ final class StalledRetries {
 	}
 
 	private List<String> find(WorkTable works) {
-		return this.runs.setup.offered().keySet().stream().flatMap((method) -> find(works, method)).toList();
+		return this.runs.setup.offered()
+			.keySet()
+			.stream()
+			.filter(works::isJob)
+			.flatMap((method) -> find(works, method))
+			.toList();
 	}
 
 	private Stream<String> find(WorkTable works, String method) {
@@ -75,18 +81,13 @@ final class StalledRetries {
 			.distinct();
 	}
 
-	/**
-	 * A retry would also repeat the failed steps of other branches, and end their pauses.
-	 */
 	private static boolean isOverdue(Work work, long now) {
 		int failures = work.steps.values()
 			.stream()
 			.filter((step) -> !step.hasEnded())
 			.mapToInt(Step::attempts)
 			.reduce(1, Math::max);
-		return now - work.since >= (FIRST_WAIT_MILLIS << Math.min(failures - 1, MAX_DOUBLINGS))
-				&& work.failedSteps.isEmpty()
-				&& work.waiting().noneMatch((step) -> step.getValue().kind() == Step.Kind.RUN);
+		return now - work.since >= (FIRST_WAIT_MILLIS << Math.min(failures - 1, MAX_DOUBLINGS));
 	}
 
 	/**
