@@ -19,6 +19,7 @@ import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.StepStatus;
+import io.omnipaxos.work.WorkFilter;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
@@ -27,7 +28,6 @@ import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.Inspection.Expectation;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.WorkDetails;
-import io.omnipaxos.work.internal.client.Inspector;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,7 +133,7 @@ public class DurableWorkEndpoint {
 			return invalid("The 'limit' must be 1 to %s".formatted(MAX_PAGE));
 		}
 		return answerWith((work) -> {
-			List<WorkStatus> found = await(work.list(Inspector.filter(selection), after, most + 1));
+			List<WorkStatus> found = await(work.list(filter(selection), after, most + 1));
 			return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
 					(found.size() > most) ? found.get(most - 1).id() : null);
 		});
@@ -174,6 +174,15 @@ public class DurableWorkEndpoint {
 	private static Map<State, List<WorkStatus>> byState(List<WorkStatus> works) {
 		return works.stream()
 			.collect(Collectors.groupingBy(WorkStatus::state, LinkedHashMap::new, Collectors.toList()));
+	}
+
+	private static WorkFilter filter(Selection selection) {
+		State state = WorkParameters.stateOf(selection);
+		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(selection.prefix(), ""));
+		filter = Selection.QUEUED.equals(selection.state()) ? filter.queued() : filter;
+		filter = (state != null) ? filter.inState(state) : filter;
+		filter = (selection.method() != null) ? filter.ofMethod(selection.method()) : filter;
+		return (selection.step() != null) ? filter.atStep(selection.step()) : filter;
 	}
 
 	/**

@@ -13,7 +13,6 @@ import io.omnipaxos.work.internal.Inspection.Listing;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.WorkRow;
-import io.omnipaxos.work.internal.client.Inspector;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -69,8 +68,7 @@ class DurableWorkEndpointWebExtension {
 				// An application's subclass of the endpoint only knows the released
 				// states.
 				return Selection.QUEUED.equals(selection.state()) ? this.endpoint.find(id, selection, after, size)
-						: this.endpoint.find(id, Inspector.filter(selection).state(), method, prefix, step, after,
-								size);
+						: this.endpoint.find(id, WorkParameters.stateOf(selection), method, prefix, step, after, size);
 			}
 			int skipped = Objects.requireNonNullElse(WorkParameters.number("offset", offset, 0, MAX_OFFSET), 0);
 			int most = Objects.requireNonNullElse(size, SHOWN);
@@ -113,8 +111,8 @@ class DurableWorkEndpointWebExtension {
 			if (id == null && (cause != null || Selection.QUEUED.equals(selection.state()))) {
 				return this.endpoint.changeAll(operation, selection);
 			}
-			return this.endpoint.change(operation, id, name, value, json, messageId,
-					Inspector.filter(selection).state(), method, prefix, step);
+			return this.endpoint.change(operation, id, name, value, json, messageId, WorkParameters.stateOf(selection),
+					method, prefix, step);
 		}
 		catch (WorkParameters.Invalid ex) {
 			return invalid(String.valueOf(ex.getMessage()));

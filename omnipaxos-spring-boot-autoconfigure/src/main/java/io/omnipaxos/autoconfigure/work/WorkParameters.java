@@ -29,6 +29,14 @@ final class WorkParameters {
 		return new Selection(state(state), method, StringUtils.hasLength(prefix) ? prefix : null, step, cause);
 	}
 
+	/**
+	 * Returns the state of a selection, unless it has none, or selects what is queued.
+	 */
+	static @Nullable State stateOf(Selection selection) {
+		String name = selection.state();
+		return (name != null && !name.equals(Selection.QUEUED)) ? State.valueOf(name) : null;
+	}
+
 	private static @Nullable String state(@Nullable String text) {
 		if (!StringUtils.hasLength(text)) {
 			return null;

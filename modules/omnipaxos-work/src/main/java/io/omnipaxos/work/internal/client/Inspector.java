@@ -170,8 +170,7 @@ public record Inspector(DurableWork work, Replicated<WorkTable> table, Calls cal
 			.toList();
 	}
 
-	/** Returns the filter of a selection, which leaves out its cause. */
-	public static WorkFilter filter(Selection selection) {
+	private static WorkFilter filter(Selection selection) {
 		WorkFilter filter = WorkFilter.ALL.withIdPrefix(Objects.requireNonNullElse(selection.prefix(), ""));
 		String state = selection.state();
 		if (state != null) {
