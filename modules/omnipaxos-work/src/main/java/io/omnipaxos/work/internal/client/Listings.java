@@ -111,10 +111,7 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 		List<Selection> selections = new ArrayList<>();
 		for (State state : statesOf(filter)) {
 			if (state == State.WAITING || state == State.STUCK) {
-				methodsOf(archive, filter).filter((method) -> archive.rows(method, State.WAITING.name()) > 0)
-					.forEach((
-							method) -> amongWaiting(reports, filter.ofMethod(method), state, reports.isUnserved(method))
-								.ifPresent(selections::add));
+				selections.addAll(amongWaiting(reports, archive, filter, state));
 			}
 			if (state != State.WAITING && !filter.isQueued() && (state == State.DONE || state == State.CANCELLED
 					|| methodsOf(archive, filter).anyMatch((method) -> archive.rows(method, state.name()) > 0))) {
@@ -127,11 +124,24 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 		return selections;
 	}
 
+	/** No index has the method, so the methods share one query while all have workers. */
+	private static List<Selection> amongWaiting(Reports reports, Archive archive, WorkFilter filter, State state) {
+		List<String> methods = methodsOf(archive, filter)
+			.filter((method) -> archive.rows(method, State.WAITING.name()) > 0)
+			.toList();
+		if (!methods.isEmpty() && methods.stream().noneMatch(reports::isUnserved)) {
+			return byReadiness(reports, filter, state, false).stream().toList();
+		}
+		return methods.stream()
+			.flatMap((one) -> byReadiness(reports, filter.ofMethod(one), state, reports.isUnserved(one)).stream())
+			.toList();
+	}
+
 	/**
 	 * Of the rows that say that they wait, those that could run are stuck without a
 	 * worker.
 	 */
-	private static Optional<Selection> amongWaiting(Reports reports, WorkFilter filter, State state, boolean unserved) {
+	private static Optional<Selection> byReadiness(Reports reports, WorkFilter filter, State state, boolean unserved) {
 		Selection all = selection(filter, State.WAITING.name());
 		if (state == (unserved ? State.STUCK : State.WAITING)) {
 			return Optional.of((unserved || filter.isQueued()) ? all.with(new Readiness(true, reports.now())) : all);
