@@ -303,7 +303,10 @@ class ArchiveTests {
 	void failedWorkflowsLeaveTheHeapAndOperatorsStillFindThemByTheirCause() {
 		try (WorkCluster cluster = cluster(NONE)) {
 			DurableWork work = cluster.work(0);
-			IntStream.range(0, 3).forEach((i) -> answer(work.start("bad-" + i, Shop::check, "bad")));
+			for (String id : List.of("bad-0", "bad-1", "bad-2")) {
+				answer(work.start(id, Shop::check, "bad"));
+				cluster.await(id, State.FAILED);
+			}
 			answer(work.start("retrying", Shop::insist, "tea"));
 			awaitEmptyHeap(cluster);
 			assertThat(answer(work.count())).containsEntry(State.FAILED, 3).containsEntry(State.WAITING, 1);
