@@ -14,6 +14,7 @@ import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.LocalCluster;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
+import io.omnipaxos.spring.event.ProjectingApplication.Orders;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
 import io.omnipaxos.test.internal.Patience;
@@ -98,8 +99,34 @@ class ConsistentReadsTests {
 
 	@Test
 	void tablesThatLackCompactedEntriesAreNotConfirmedUntilAnOperatorAcceptsThem() {
+		DataSource database = ProjectingApplication.database("accepted");
+		try (ProjectingApplication restarted = new ProjectingApplication(logWithGapIn(database), database,
+				OfLog.class)) {
+			assertThat(new JdbcTemplate(database).update(refusal(restarted).replaceFirst(".*run: ", ""))).isOne();
+			restarted.bean(Projections.class).catchUp("log", Patience.LIMIT);
+		}
+	}
+
+	@Test
+	void tablesThatLackCompactedEntriesAreFilledAsTheRefusalSays() {
+		DataSource database = ProjectingApplication.database("filled");
+		JdbcTemplate jdbc = new JdbcTemplate(database);
+		MemoryStorageFactory storage = logWithGapIn(database);
+		String advice;
+		try (ProjectingApplication restarted = new ProjectingApplication(storage, database, OfLog.class)) {
+			advice = refusal(restarted);
+		}
+		jdbc.update(advice.substring(advice.indexOf("DELETE"), advice.indexOf(". To accept")));
+
+		try (ProjectingApplication filled = new ProjectingApplication(storage, database, StartingOver.class)) {
+			filled.bean(Projections.class).catchUp("log", Patience.LIMIT);
+			assertThat(jdbc.queryForList("SELECT seat FROM ticket", String.class))
+				.containsExactlyInAnyOrder("compacted", "kept");
+		}
+	}
+
+	private static MemoryStorageFactory logWithGapIn(DataSource database) {
 		MemoryStorageFactory storage = new MemoryStorageFactory();
-		DataSource database = ProjectingApplication.database("late");
 		try (ProjectingApplication without = new ProjectingApplication(storage, database)) {
 			without.orders().append(new Order("compacted", 1)).join();
 			without.orders().snapshot(true).join();
@@ -108,10 +135,7 @@ class ConsistentReadsTests {
 		try (ProjectingApplication first = new ProjectingApplication(storage, database, OfLog.class)) {
 			await().until(() -> first.orders().subscriptions().get(0).position() == 2);
 		}
-		try (ProjectingApplication restarted = new ProjectingApplication(storage, database, OfLog.class)) {
-			assertThat(new JdbcTemplate(database).update(refusal(restarted).replaceFirst(".*run: ", ""))).isOne();
-			restarted.bean(Projections.class).catchUp("log", Patience.LIMIT);
-		}
+		return storage;
 	}
 
 	private static String refusal(ProjectingApplication application) {
@@ -165,6 +189,22 @@ class ConsistentReadsTests {
 		@OnEvents
 		void on(Order order) {
 			store(this.database, order.item());
+		}
+
+	}
+
+	@Projection(name = "log")
+	record StartingOver(DataSource database) {
+
+		@StartOver
+		void fill(Orders snapshot) {
+			new JdbcTemplate(this.database).update("DELETE FROM ticket");
+			snapshot.counts().forEach((item, count) -> on(new Order(item, count)));
+		}
+
+		@OnEvents
+		void on(Order order) {
+			new JdbcTemplate(this.database).update("INSERT INTO ticket (seat) VALUES (?)", order.item());
 		}
 
 	}
