@@ -204,7 +204,7 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 					"steps.inTransaction() needs a transaction manager of JDBC or JPA. If there are several, make one @Primary");
 		}
 		DataSource pool = this.tables.dataSource();
-		return this.tables.once(id, key, isolation, () -> this.connections.during(key, pool, step));
+		return this.tables.steps().once(id, key, isolation, () -> this.connections.during(key, pool, step));
 	}
 
 	@Override

@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.spring.work.StartTable.StartRow;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 import io.omnipaxos.work.WorkRefusedException;
@@ -131,7 +131,7 @@ final class StartRelay {
 	}
 
 	private void removeDone() {
-		attempt(() -> this.tables.removeStarts(takeDone()));
+		attempt(() -> this.tables.starts().remove(takeDone()));
 	}
 
 	private synchronized List<String> takeDone() {
@@ -163,10 +163,10 @@ final class StartRelay {
 		List<StartRow> rest = this.delayed;
 		this.delayed = List.of();
 		passListed(rest);
-		for (int most = WorkTables.PAGE;; most = STARTS_LISTED) {
-			List<StartRow> starts = this.tables.starts(this.position, System.currentTimeMillis() - OWN.toMillis(),
-					requested, most);
-			if (starts.size() < WorkTables.PAGE) {
+		for (int most = StartTable.PAGE;; most = STARTS_LISTED) {
+			List<StartRow> starts = this.tables.starts()
+				.oldest(this.position, System.currentTimeMillis() - OWN.toMillis(), requested, most);
+			if (starts.size() < StartTable.PAGE) {
 				this.position = StartRow.BEFORE_ALL;
 				passListed(starts);
 				return;
@@ -176,9 +176,9 @@ final class StartRelay {
 	}
 
 	private void passListed(List<StartRow> starts) {
-		for (int from = 0; from < starts.size(); from += WorkTables.PAGE) {
+		for (int from = 0; from < starts.size(); from += StartTable.PAGE) {
 			try {
-				passPage(starts.subList(from, Math.min(from + WorkTables.PAGE, starts.size())));
+				passPage(starts.subList(from, Math.min(from + StartTable.PAGE, starts.size())));
 			}
 			catch (CompletionException ex) {
 				if (ex.getCause() instanceof OverloadedException) {
@@ -191,8 +191,8 @@ final class StartRelay {
 
 	/** Skips the rows that were removed since the scan. */
 	private void passPage(List<StartRow> page) {
-		this.tables.removeStarts(takeDone());
-		Map<String, String> contents = this.tables.contentsOf(page.stream().map(StartRow::key).toList());
+		this.tables.starts().remove(takeDone());
+		Map<String, String> contents = this.tables.starts().contentsOf(page.stream().map(StartRow::key).toList());
 		List<String> keys = page.stream().map(StartRow::key).filter(contents::containsKey).toList();
 		Iterator<CompletableFuture<Void>> answers = ((DeferredStarts) this.runner.work())
 			.startStored(keys.stream().map(contents::get).toList())
@@ -205,7 +205,7 @@ final class StartRelay {
 		catch (CompletionException ex) {
 			StartRow last = page.get(page.size() - 1);
 			// The next page must not overtake a start that has only met an outage.
-			if (page.size() == WorkTables.PAGE && !last.own()
+			if (page.size() == StartTable.PAGE && !last.own()
 					&& started.values().stream().allMatch(StartRelay::isSettled)) {
 				this.position = last;
 			}
@@ -228,7 +228,8 @@ final class StartRelay {
 		String after = "0";
 		boolean more = this.tables.prepare();
 		while (more) {
-			List<Map.Entry<String, String>> steps = List.copyOf(this.tables.steps(before, after, most).entrySet());
+			List<Map.Entry<String, String>> steps = List
+				.copyOf(this.tables.steps().olderThan(before, after, most).entrySet());
 			removeUnneeded(steps);
 			more = steps.size() == most;
 			after = more ? steps.get(most - 1).getKey() : after;
@@ -237,14 +238,17 @@ final class StartRelay {
 
 	/** The row of a step is needed until the log has its result. */
 	private void removeUnneeded(List<Map.Entry<String, String>> steps) {
-		for (int from = 0; from < steps.size(); from += WorkTables.PAGE) {
-			List<Map.Entry<String, String>> page = steps.subList(from, Math.min(from + WorkTables.PAGE, steps.size()));
+		for (int from = 0; from < steps.size(); from += StartTable.PAGE) {
+			List<Map.Entry<String, String>> page = steps.subList(from, Math.min(from + StartTable.PAGE, steps.size()));
 			List<String> needed = ((DeferredStarts) this.runner.work())
 				.mayRepeatSteps(page.stream().map(Map.Entry::getValue).distinct().toList())
 				.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
 				.join();
-			this.tables.removeSteps(
-					page.stream().filter((step) -> !needed.contains(step.getValue())).map(Map.Entry::getKey).toList());
+			this.tables.steps()
+				.remove(page.stream()
+					.filter((step) -> !needed.contains(step.getValue()))
+					.map(Map.Entry::getKey)
+					.toList());
 			// Callers may wait for their starts.
 			pass();
 		}
@@ -261,11 +265,12 @@ final class StartRelay {
 				.join();
 		}
 		finally {
-			this.tables.removeStarts(rows.entrySet()
-				.stream()
-				.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))
-				.map(Map.Entry::getKey)
-				.toList());
+			this.tables.starts()
+				.remove(rows.entrySet()
+					.stream()
+					.filter((row) -> row.getValue().exceptionally((failure) -> false).getNow(false))
+					.map(Map.Entry::getKey)
+					.toList());
 		}
 	}
 

@@ -97,7 +97,7 @@ final class TransactionStarts implements TransactionSynchronization {
 		WorkTables tables = this.outbox.tables();
 		boolean waits = this.ordered || this.outbox.unawaited().availablePermits() == 0;
 		List<String> keys = (tables == null) ? List.of()
-				: waits ? tables.addStarts(texts) : tables.addStarts(texts, () -> this.forRelay++);
+				: waits ? tables.starts().add(texts) : tables.starts().add(texts, () -> this.forRelay++);
 		this.batches.add(new Batch(new ArrayList<>(texts), keys, committed, new CompletableFuture<>()));
 		if (!keys.isEmpty()) {
 			return;
@@ -163,7 +163,7 @@ final class TransactionStarts implements TransactionSynchronization {
 		}
 		List<String> keys = this.batches.stream().map(Batch::key).filter(Objects::nonNull).toList();
 		try {
-			this.rows = keys.isEmpty() ? Map.of() : Objects.requireNonNull(this.outbox.tables()).findStarts(keys);
+			this.rows = keys.isEmpty() ? Map.of() : Objects.requireNonNull(this.outbox.tables()).starts().find(keys);
 		}
 		catch (RuntimeException ex) {
 			logger.debug("The connection of a commit can't be used after it, so the relay reads the starts", ex);
@@ -194,7 +194,7 @@ final class TransactionStarts implements TransactionSynchronization {
 		this.awaited.join();
 		for (Batch batch : with(Committed.ELSEWHERE, Committed.SOMEWHERE)) {
 			if (batch.key() != null && batch.passed().getNow(false)) {
-				Objects.requireNonNull(this.outbox.tables()).removeStartsHere(batch.keys());
+				Objects.requireNonNull(this.outbox.tables()).starts().removeHere(batch.keys());
 			}
 		}
 		// A bulk takes longer, and its ids and keys must leave the heap as the table

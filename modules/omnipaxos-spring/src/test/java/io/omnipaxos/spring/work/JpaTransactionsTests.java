@@ -72,9 +72,9 @@ class JpaTransactionsTests extends SpringTransactionsTests {
 		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		String key = UUID.randomUUID().toString();
 		assertThatExceptionOfType(DataIntegrityViolationException.class)
-			.isThrownBy(() -> tables.once("order", key, () -> book("taken")));
-		assertThat(tables.once("order", key, () -> book("free"))).isEqualTo("free");
-		assertThat(tables.once("order", key, () -> book("again"))).isEqualTo("free");
+			.isThrownBy(() -> tables.steps().once("order", key, () -> book("taken")));
+		assertThat(tables.steps().once("order", key, () -> book("free"))).isEqualTo("free");
+		assertThat(tables.steps().once("order", key, () -> book("again"))).isEqualTo("free");
 		assertThat(this.jdbc.queryForList("SELECT name FROM seat", String.class)).containsExactlyInAnyOrder("taken",
 				"free");
 	}

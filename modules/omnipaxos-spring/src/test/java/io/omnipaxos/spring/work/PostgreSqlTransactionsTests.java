@@ -7,7 +7,7 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 import io.omnipaxos.spring.Servers;
-import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.spring.work.StartTable.StartRow;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 	void aStartIsLeftToTheRelayUnlessItIsInTheSchemaOfATenant() {
 		WorkTables tables = WorkTables.of(this.manager, "other", false);
 		tables.require();
-		tables.starts(StartRow.BEFORE_ALL, 0, true, 1);
+		tables.starts().oldest(StartRow.BEFORE_ALL, 0, true, 1);
 		String usual = this.jdbc.queryForObject("SELECT current_schema()", String.class);
 		String tenant = usual + "_acme";
 		this.jdbc.execute("CREATE SCHEMA " + tenant);
@@ -70,7 +70,7 @@ class PostgreSqlTransactionsTests extends SpringTransactionsTests {
 		for (String schema : List.of(usual, tenant)) {
 			this.transactions.executeWithoutResult((status) -> {
 				this.jdbc.execute("SET search_path = " + schema);
-				found.addAll(tables.findStarts(tables.addStarts(List.of("{}"))).values());
+				found.addAll(tables.starts().find(tables.starts().add(List.of("{}"))).values());
 			});
 		}
 

@@ -24,7 +24,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.spring.internal.LocalCluster;
-import io.omnipaxos.spring.work.WorkTables.StartRow;
+import io.omnipaxos.spring.work.StartTable.StartRow;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.DurableWork;
@@ -64,6 +64,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
@@ -129,7 +130,7 @@ class SpringTransactionsTests {
 	void awaitRelay() {
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(this.context.getBean(DurableMethods.class))
-				.extracting("transactions.tables.relayPlace")
+				.extracting("transactions.tables.starts.relayPlace")
 				.isNotNull());
 	}
 
@@ -366,11 +367,11 @@ class SpringTransactionsTests {
 	void oldRowsAreReadInPagesAndThoseThatStayHoldBackNoOthers() throws Exception {
 		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		for (int row = 0; row < 7; row++) {
-			tables.once((row < 3) ? "busy" : "forgotten", new UUID(0, row).toString(), () -> "1");
+			tables.steps().once((row < 3) ? "busy" : "forgotten", new UUID(0, row).toString(), () -> "1");
 		}
 		get(this.work.start("busy", Orders::importInPlainStep, "file"));
 		this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0");
-		assertThat(tables.steps(1, "0", 2)).hasSize(2);
+		assertThat(tables.steps().olderThan(1, "0", 2)).hasSize(2);
 
 		new StartRelay(tables, this.runner).removeOldSteps(2);
 
@@ -400,8 +401,8 @@ class SpringTransactionsTests {
 		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		for (Optional<String> result : List.of(Optional.of(" \"Zoë\""), Optional.<String>empty())) {
 			String key = UUID.randomUUID().toString();
-			assertThat(tables.once("order", key, () -> result.orElse(null))).isEqualTo(result.orElse(null));
-			assertThat(tables.once("order", key, () -> "\"again\""))
+			assertThat(tables.steps().once("order", key, () -> result.orElse(null))).isEqualTo(result.orElse(null));
+			assertThat(tables.steps().once("order", key, () -> "\"again\""))
 				.isEqualTo(result.map((json) -> " \"Zo\\u00eb\"").orElse(null));
 		}
 	}
@@ -411,22 +412,23 @@ class SpringTransactionsTests {
 	void aStepThatFailsAfterACommitInItsMiddleRunsAgain() throws Exception {
 		WorkTables tables = WorkTables.of(this.manager, "default", false);
 		String key = UUID.randomUUID().toString();
-		assertThatIOException().isThrownBy(() -> tables.once("order", key, () -> {
+		assertThatIOException().isThrownBy(() -> tables.steps().once("order", key, () -> {
 			DataSourceUtils.getConnection(this.dataSource).commit();
 			throw new IOException("The import has failed");
 		}));
-		assertThat(tables.once("order", key, () -> "1")).isEqualTo("1");
+		assertThat(tables.steps().once("order", key, () -> "1")).isEqualTo("1");
 	}
 
 	/** After a deadlock, MySQL rolls back, and continues with a new transaction. */
 	@Test
 	void aStepThatReturnsAfterARollbackInItsMiddleFails() {
 		WorkTables tables = WorkTables.of(this.manager, "default", false);
-		assertThatIllegalStateException().isThrownBy(() -> tables.once("order", UUID.randomUUID().toString(), () -> {
-			DataSourceUtils.getConnection(this.dataSource).rollback();
-			this.jdbc.update("INSERT INTO booking VALUES ('second half')");
-			return "1";
-		}));
+		assertThatIllegalStateException()
+			.isThrownBy(() -> tables.steps().once("order", UUID.randomUUID().toString(), () -> {
+				DataSourceUtils.getConnection(this.dataSource).rollback();
+				this.jdbc.update("INSERT INTO booking VALUES ('second half')");
+				return "1";
+			}));
 		assertThat(this.jdbc.queryForList("SELECT * FROM booking")).isEmpty();
 	}
 
@@ -480,8 +482,8 @@ class SpringTransactionsTests {
 		WorkTables local = WorkTables.of(this.manager, "shop", true);
 		assertThat(List.of(deployed, local)).allMatch(WorkTables::isUsable);
 		this.transactions.executeWithoutResult((status) -> {
-			deployed.addStarts(List.of("deployed"));
-			local.addStarts(List.of("local"));
+			deployed.starts().add(List.of("deployed"));
+			local.starts().add(List.of("local"));
 		});
 
 		assertThat(startsFor(WorkTables.of(this.manager, "shop", true))).containsExactly("local");
@@ -490,30 +492,33 @@ class SpringTransactionsTests {
 	}
 
 	private static Collection<String> startsFor(WorkTables tables) {
-		List<StartRow> rows = tables.starts(StartRow.BEFORE_ALL, Long.MAX_VALUE, true, WorkTables.PAGE);
-		return tables.contentsOf(rows.stream().map(StartRow::key).toList()).values();
+		List<StartRow> rows = tables.starts().oldest(StartRow.BEFORE_ALL, Long.MAX_VALUE, true, StartTable.PAGE);
+		return tables.starts().contentsOf(rows.stream().map(StartRow::key).toList()).values();
 	}
 
 	@Test
 	@Tag("full")
 	void theRelayScansTheTableNeitherForEachPageNorWhileTheHeapIsFull() {
 		WorkTables tables = spy(WorkTables.of(this.manager, "shop", false));
+		StartTable starts = spy(tables.starts());
+		given(tables.starts()).willReturn(starts);
 		tables.require();
 		get(this.work.pause("orders.fulfil"));
-		this.transactions.executeWithoutResult((status) -> tables.addStarts(IntStream.range(0, 5 * WorkTables.PAGE)
-			.mapToObj((number) -> new Start("order-" + number, "orders.fulfil", "\"book\"", null).text())
-			.toList()));
+		this.transactions.executeWithoutResult((status) -> tables.starts()
+			.add(IntStream.range(0, 5 * StartTable.PAGE)
+				.mapToObj((number) -> new Start("order-" + number, "orders.fulfil", "\"book\"", null).text())
+				.toList()));
 		StartRelay relay = new StartRelay(tables, this.runner);
 		Room room = Room.of(this.node.log(WorkRunner.log()));
 
 		room.measured("other", 2 * room.limit());
 		IntStream.range(0, 3).forEach((pass) -> get(relay.request()));
-		verify(tables).starts(any(), anyLong(), anyBoolean(), anyInt());
+		verify(starts).oldest(any(), anyLong(), anyBoolean(), anyInt());
 
 		room.measured("other", 0);
 		get(relay.request());
-		verify(tables, atMost(4)).starts(any(), anyLong(), anyBoolean(), anyInt());
-		assertThat(get(this.work.list(WorkFilter.ALL, null, 1000))).hasSize(5 * WorkTables.PAGE);
+		verify(starts, atMost(4)).oldest(any(), anyLong(), anyBoolean(), anyInt());
+		assertThat(get(this.work.list(WorkFilter.ALL, null, 1000))).hasSize(5 * StartTable.PAGE);
 	}
 
 	@Test
@@ -538,16 +543,17 @@ class SpringTransactionsTests {
 			WorkTables own = WorkTables.of(this.manager, "shop", local);
 			WorkTables other = WorkTables.of(this.manager, "shop", !local);
 			String key = UUID.randomUUID().toString();
-			other.once("unfinished", key, () -> "1");
-			own.once("forgotten", UUID.randomUUID().toString(), () -> "1");
+			other.steps().once("unfinished", key, () -> "1");
+			own.steps().once("forgotten", UUID.randomUUID().toString(), () -> "1");
 			this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0");
 
 			new StartRelay(own, this.runner).removeOldSteps();
 
 			assertThat(this.jdbc.queryForList("SELECT work_id FROM omnipaxos_work_step", String.class))
 				.containsExactly("unfinished");
-			assertThat(own.once("unfinished", key, () -> "2")).as("after a move to the other mode").isEqualTo("1");
-			other.removeSteps(List.of(key));
+			assertThat(own.steps().once("unfinished", key, () -> "2")).as("after a move to the other mode")
+				.isEqualTo("1");
+			other.steps().remove(List.of(key));
 		}
 	}
 
@@ -558,7 +564,7 @@ class SpringTransactionsTests {
 			String start = this.jdbc.queryForObject("SELECT content FROM omnipaxos_work_start", String.class);
 			String crashed = UUID.randomUUID().toString();
 			this.jdbc.update("UPDATE omnipaxos_work_start SET process_key = ?, created_at = 1", crashed);
-			for (int row = 0; row <= WorkTables.PAGE; row++) {
+			for (int row = 0; row <= StartTable.PAGE; row++) {
 				this.jdbc.update("INSERT INTO omnipaxos_work_start VALUES (?, 'default', ?, 0, ?)",
 						UUID.randomUUID().toString(), crashed, start.replace("orders.fulfil", "orders.removed"));
 			}
@@ -568,7 +574,7 @@ class SpringTransactionsTests {
 		get(relay.request());
 
 		assertThat(get(this.work.status("later"))).isPresent();
-		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start")).hasSize(WorkTables.PAGE + 1);
+		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_work_start")).hasSize(StartTable.PAGE + 1);
 	}
 
 	static <T> T get(CompletableFuture<T> future) {
