@@ -80,32 +80,40 @@ final class BulkChange {
 		cancelAll(true, (id) -> !first.contains(id));
 	}
 
-	/**
-	 * A queue is cancelled from its end, so that no work begins in the place of a
-	 * cancelled one. Failed works then queue for their keys to be undone, apart from
-	 * those whose compensation has only just failed.
-	 */
 	private void cancelAll(boolean withRows, Predicate<String> isNew) {
 		Consumer<List<Found>> action = (found) -> change(found.stream().filter((one) -> isNew.test(one.id())).toList(),
 				this::isStillSelected, this::cancel);
+		// Cancelling the head of a queue would let the next work begin.
 		this.sweep.where((filter) -> filter.state() != State.FAILED)
 			.forEach(Direction.LATEST_FIRST, (one) -> one.state != State.FAILED, withRows, action);
-		this.sweep.where((filter) -> !filter.isQueued() && (filter.state() == null || filter.state() == State.FAILED))
-			.forEach(Direction.OLDEST_FIRST, (one) -> one.state == State.FAILED && one.turn < this.call.index(),
-					withRows, action);
+		// The compensations of failed works run in the order of these cancellations.
+		this.sweep.where(BulkChange::includesFailed)
+			.forEach(Direction.OLDEST_FIRST, this::failedBeforeCall, withRows, action);
+	}
+
+	private static boolean includesFailed(WorkFilter filter) {
+		return !filter.isQueued() && (filter.state() == null || filter.state() == State.FAILED);
+	}
+
+	/** A later failure may be that of a compensation which this change has caused. */
+	private boolean failedBeforeCall(Work candidate) {
+		return candidate.state == State.FAILED && candidate.turn < this.call.index();
+	}
+
+	private boolean isStillSelected(Reports reports, String id) {
+		return this.sweep.filters()
+			.stream()
+			.anyMatch((filter) -> reports.matches(filter, id) || !hasLeftForGood(reports.table().work(id), filter));
 	}
 
 	/**
-	 * A work is spared if it has begun, was retried, or has got its worker back since it
-	 * was found. But works change between running and waiting all the time, and so does
-	 * one that keeps failing.
+	 * Returns whether to spare a work that no longer matches: it has begun, was retried,
+	 * or has recovered. A change between running and waiting happens all the time, and
+	 * spares none.
 	 */
-	private boolean isStillSelected(Reports reports, String id) {
-		boolean keepsFailing = reports.table().work(id).stuckSince != null;
-		return this.sweep.filters()
-			.stream()
-			.anyMatch((filter) -> reports.matches(filter, id) || (!filter.isQueued() && filter.state() != State.FAILED
-					&& (filter.state() != State.STUCK || keepsFailing)));
+	private static boolean hasLeftForGood(Work candidate, WorkFilter filter) {
+		boolean recovered = filter.state() == State.STUCK && candidate.stuckSince == null;
+		return filter.isQueued() || filter.state() == State.FAILED || recovered;
 	}
 
 	private CompletableFuture<Boolean> cancel(String id) {
@@ -139,7 +147,7 @@ final class BulkChange {
 		List<Found> existing = found.stream().filter((one) -> one.seniority().isBefore(this.call)).toList();
 		for (List<Found> part : Portions.of(existing, (one) -> Math.max(one.length(), BYTES_AT_ONCE / AT_ONCE),
 				BYTES_AT_ONCE)) {
-			Map<Object, CompletableFuture<?>> lanes = new HashMap<>();
+			Map<List<String>, CompletableFuture<?>> lanes = new HashMap<>();
 			for (Target target : load(part.stream().map(Found::id).toList(), wanted)) {
 				lanes.put(target.lane(),
 						lanes.getOrDefault(target.lane(), CompletableFuture.allOf())
@@ -152,7 +160,7 @@ final class BulkChange {
 
 	private List<Target> load(List<String> ids, BiPredicate<Reports, String> wanted) {
 		List<String> absent = this.calls.readLocal((reports) -> {
-			anyHeld(reports.table());
+			forgetReleased(reports.table());
 			return ids.stream().filter(reports.table()::isInDatabase).toList();
 		}).join();
 		if (!absent.isEmpty()) {
@@ -174,26 +182,35 @@ final class BulkChange {
 		if (table.isInDatabase(id)) {
 			throw WorkTable.notLoaded(id);
 		}
-		return reports.find(id).filter((one) -> !one.hasEnded() && wanted.test(reports, id)).map((one) -> {
-			String key = (one.state != State.FAILED) ? null
-					: table.isExclusive(one) ? "" : table.keyLimits.digestOf(one);
-			return new Target(id, (key != null) ? List.of(one.method, key) : id);
-		});
-	}
-
-	private boolean anyHeld(WorkTable works) {
-		this.held.removeIf((id) -> !works.works().containsKey(id) || works.work(id).worker == Work.NONE);
-		return !this.held.isEmpty();
+		return reports.find(id)
+			.filter((one) -> !one.hasEnded() && wanted.test(reports, id))
+			.map((one) -> new Target(id, laneOf(table, id)));
 	}
 
 	/**
-	 * A work to be changed.
-	 *
-	 * @param lane is equal for failed works that will wait for each other. Each waits for
-	 * the change of the previous one, which has to be repeated if that has just left the
-	 * heap
+	 * Failed works that will wait for each other share a lane. A change is repeated if
+	 * its work has just left the heap, and the next one must not overtake it then.
 	 */
-	private record Target(String id, Object lane) {
+	private static List<String> laneOf(WorkTable table, String id) {
+		Work changing = table.work(id);
+		if (changing.state != State.FAILED) {
+			return List.of(id);
+		}
+		String key = table.isExclusive(changing) ? "" : table.keyLimits.digestOf(changing);
+		return (key != null) ? List.of(changing.method, key) : List.of(id);
+	}
+
+	private boolean anyHeld(WorkTable works) {
+		forgetReleased(works);
+		return !this.held.isEmpty();
+	}
+
+	private void forgetReleased(WorkTable works) {
+		this.held.removeIf((id) -> !works.works().containsKey(id) || works.work(id).worker == Work.NONE);
+	}
+
+	/** A work to be changed, after the earlier ones of its lane. */
+	private record Target(String id, List<String> lane) {
 	}
 
 }

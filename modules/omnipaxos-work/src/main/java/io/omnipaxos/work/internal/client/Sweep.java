@@ -1,5 +1,6 @@
 package io.omnipaxos.work.internal.client;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -56,11 +57,11 @@ record Sweep(Listings listings, List<WorkFilter> filters, @Nullable String cause
 		for (long from = direction.first; from != direction.last + direction.step;) {
 			// The heap comes first, because a work that leaves it has its row by then.
 			Plan plan = read((reports) -> plan(reports, wanted, withRows));
-			Span span = spanFrom(from, direction, plan.rows());
-			action.accept(find(plan, span, wanted).stream()
+			Page page = pageFrom(from, direction, plan.rows());
+			action.accept(find(plan, page, wanted).stream()
 				.sorted(Comparator.comparing(Found::seniority, direction.order()))
 				.toList());
-			from = span.to() + direction.step;
+			from = page.span().to() + direction.step;
 		}
 	}
 
@@ -76,29 +77,37 @@ record Sweep(Listings listings, List<WorkFilter> filters, @Nullable String cause
 		return this.filters.stream().flatMap((filter) -> new Diagnosis(reports).candidates(filter, this.cause));
 	}
 
-	private Span spanFrom(long from, Direction direction, List<Selection> selections) {
+	/** Shortens the span until no selection has too many rows in it. */
+	private Page pageFrom(long from, Direction direction, List<Selection> selections) {
 		Span span = new Span(from, direction.last);
+		List<Head> rows = new ArrayList<>();
 		for (Selection selection : selections) {
 			List<Head> heads = heads(selection, span, ROWS_OF_SPAN);
-			span = (heads.size() < ROWS_OF_SPAN) ? span : new Span(from, heads.get(ROWS_OF_SPAN - 1).started());
+			rows.addAll(heads);
+			if (heads.size() == ROWS_OF_SPAN) {
+				long end = heads.get(ROWS_OF_SPAN - 1).started();
+				// The limit may have cut off further rows of that millisecond.
+				rows.addAll(heads(selection, new Span(end, end), Integer.MAX_VALUE));
+				Span shorter = new Span(from, end);
+				rows.removeIf((head) -> !shorter.contains(head.started()));
+				span = shorter;
+			}
 		}
-		return span;
+		return new Page(span, rows);
 	}
 
-	private List<Found> find(Plan plan, Span span, Predicate<Work> wanted) {
+	private List<Found> find(Plan plan, Page page, Predicate<Work> wanted) {
 		Map<String, Integer> rows = new HashMap<>();
-		plan.rows()
-			.forEach(
-					(one) -> heads(one, span, Integer.MAX_VALUE).forEach((head) -> rows.put(head.id(), head.length())));
+		page.rows().forEach((head) -> rows.put(head.id(), head.length()));
 		plan.inHeap().forEach(rows::remove);
-		return this.listings
-			.each(Stream.concat(plan.inHeap().stream(), rows.keySet().stream()).toList(), (reports, id) -> Optional
-				.of(reports.table().work(id))
-				.filter((work) -> !work.hasEnded() && wanted.test(work) && span.contains(Seniority.of(work).started()))
-				.filter((work) -> !rows.containsKey(id)
-						|| this.filters.stream().anyMatch((filter) -> reports.matches(filter, id)))
-				.filter((work) -> new Diagnosis(reports).hasCause(id, this.cause))
-				.map((work) -> new Found(id, Seniority.of(work), rows.getOrDefault(id, work.length))))
+		return this.listings.each(Stream.concat(plan.inHeap().stream(), rows.keySet().stream()).toList(),
+				(reports, id) -> Optional.of(reports.table().work(id))
+					.filter((work) -> !work.hasEnded() && wanted.test(work)
+							&& page.span().contains(Seniority.of(work).started()))
+					.filter((work) -> !rows.containsKey(id)
+							|| this.filters.stream().anyMatch((filter) -> reports.matches(filter, id)))
+					.filter((work) -> new Diagnosis(reports).hasCause(id, this.cause))
+					.map((work) -> new Found(id, Seniority.of(work), rows.getOrDefault(id, work.length))))
 			.join();
 	}
 
@@ -138,6 +147,10 @@ record Sweep(Listings listings, List<WorkFilter> filters, @Nullable String cause
 	}
 
 	private record Plan(List<String> inHeap, List<Selection> rows) {
+	}
+
+	/** All selected rows of a span. */
+	private record Page(Span span, List<Head> rows) {
 	}
 
 	/** Times of starts in milliseconds, which are both included. */
