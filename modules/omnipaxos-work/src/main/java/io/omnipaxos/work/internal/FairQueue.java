@@ -1,6 +1,5 @@
 package io.omnipaxos.work.internal;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -58,11 +57,7 @@ public final class FairQueue<T> {
 	 * Like {@link #poll(Predicate)}, but prefers the method with the lowest load.
 	 */
 	public @Nullable T poll(Predicate<String> allowed, ToDoubleFunction<String> load) {
-		String method = this.queues.keySet()
-			.stream()
-			.filter(allowed)
-			.min(Comparator.comparingDouble(load))
-			.orElse(null);
+		String method = lightest(allowed, load);
 		if (method == null) {
 			return null;
 		}
@@ -75,6 +70,17 @@ public final class FairQueue<T> {
 		this.taken.merge(method, 1, Integer::sum);
 		this.total++;
 		return first;
+	}
+
+	/** A stream would show in profiles, because each step comes here several times. */
+	private @Nullable String lightest(Predicate<String> allowed, ToDoubleFunction<String> load) {
+		String best = null;
+		for (String method : this.queues.keySet()) {
+			if (allowed.test(method) && (best == null || load.applyAsDouble(method) < load.applyAsDouble(best))) {
+				best = method;
+			}
+		}
+		return best;
 	}
 
 	/** Frees a place of a method. */

@@ -117,7 +117,9 @@ public final class PoolShare {
 
 	private void grant() {
 		while (!this.queue.isEmpty()) {
-			boolean free = Math.round(this.kinds.values().stream().mapToDouble(Kind::load).sum()) < this.pool.share();
+			// No weight is above one, so few steps need no sum.
+			boolean free = this.queue.total() < this.pool.share()
+					|| Math.round(this.kinds.values().stream().mapToDouble(Kind::load).sum()) < this.pool.share();
 			Claim next = this.queue.poll((name) -> free || kind(name).nextLoad() <= 1, (name) -> kind(name).nextLoad());
 			if (next == null) {
 				return;
