@@ -26,6 +26,9 @@ import static io.omnipaxos.node.internal.release.Release.V0_0_8;
  */
 final class StartBatches {
 
+	/** More commands in flight are a burst, which gains from sharing them. */
+	private static final int FEW_COMMANDS = 32;
+
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
@@ -36,8 +39,10 @@ final class StartBatches {
 
 	private long bytes;
 
-	/** Counts the commands in flight, and the callers that have more starts to add. */
-	private int awaited;
+	private int inFlight;
+
+	/** Counts the callers that have more starts to add. */
+	private int adding;
 
 	StartBatches(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
@@ -69,30 +74,41 @@ final class StartBatches {
 		}
 		this.gathered.add(pending);
 		this.bytes += size;
-		if (this.awaited == 0) {
+		flushBelow(1);
+	}
+
+	/**
+	 * Sends what has gathered without waiting for earlier commands, unless they are many.
+	 */
+	void hurry() {
+		flushBelow(FEW_COMMANDS);
+	}
+
+	private synchronized void flushBelow(int commands) {
+		if (this.adding == 0 && this.inFlight < commands) {
 			flush();
 		}
 	}
 
 	/** Runs code that submits several starts, of which the first waits for the others. */
 	<R> R together(Supplier<R> submissions) {
-		await();
+		countAdding(1);
 		try {
 			return submissions.get();
 		}
 		finally {
-			arrived();
+			countAdding(-1);
 		}
 	}
 
-	private synchronized void await() {
-		this.awaited++;
+	private synchronized void countAdding(int change) {
+		this.adding += change;
+		flushBelow(1);
 	}
 
 	private synchronized void arrived() {
-		if (--this.awaited == 0) {
-			flush();
-		}
+		this.inFlight--;
+		flushBelow(1);
 	}
 
 	/** Sends what has gathered, so that it comes before later commands of this node. */
@@ -105,7 +121,7 @@ final class StartBatches {
 		if (batch.isEmpty()) {
 			return;
 		}
-		await();
+		this.inFlight++;
 		CompletableFuture.completedFuture(batch).thenCompose(this::send).whenComplete((declined, failure) -> {
 			if (failure != null) {
 				batch.forEach((pending) -> pending.fail(failure));

@@ -117,14 +117,28 @@ public final class Starts {
 
 	private CompletableFuture<Boolean> submit(Start start, long seen, StartOrder order) {
 		if (seen != Enqueue.UNKNOWN && maySkipLookup(start)) {
-			return orEnqueue(start, order, this.batches.submit(commandOf(start, seen), order));
+			return submitDirectly(start, commandOf(start, seen), order);
 		}
 		if (this.lookups.areNeeded() || isBusy() || isCrowded()) {
 			// An exception for an entry that is too large would otherwise come too late.
 			this.setup.checkSize(start);
 			return enqueue(start, order);
 		}
-		return orEnqueue(start, order, this.batches.submit(commandOf(start), order));
+		return submitDirectly(start, commandOf(start), order);
+	}
+
+	/**
+	 * Each step of a workflow takes a command anyway, so sharing that of its start is not
+	 * worth waiting for a commit. An ordered start has to wait, because an earlier one
+	 * may still fail.
+	 */
+	private CompletableFuture<Boolean> submitDirectly(Start start, UserCommand<Boolean> command, StartOrder order) {
+		CompletableFuture<Boolean> isNew = this.batches.submit(command, order);
+		BeanMethod known = this.setup.methods.get(start.method());
+		if (known != null && known.job() == null && !isOrdered(start)) {
+			this.batches.hurry();
+		}
+		return orEnqueue(start, order, isNew);
 	}
 
 	/**

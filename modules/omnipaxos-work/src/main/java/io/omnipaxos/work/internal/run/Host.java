@@ -40,7 +40,7 @@ public interface Host {
 	}
 
 	/** Submits the end of a run until the cluster has it. */
-	default WorkCommand.Next end(RunCommand.End end) {
+	default WorkCommand.Next end(RunCommand.End end, boolean ofJob) {
 		return tell(end);
 	}
 

@@ -209,11 +209,12 @@ public final class Run {
 	}
 
 	private Next end(State state, @Nullable String outcome) {
+		boolean job = this.journal.method.job() != null;
 		// A job can't be undone, so its success outlasts a cancellation. A parent would
 		// wait for the cancellation of its child.
-		boolean stands = state == State.DONE && this.journal.method.job() != null && !this.work.child();
+		boolean stands = state == State.DONE && job && !this.work.child();
 		End end = new End(this.work.id(), this.journal.turn, this.journal.undoing || stands, state, outcome);
-		Next next = (this.journal.isCancelling() && !stands) ? Next.CANCEL : this.host.end(end);
+		Next next = (this.journal.isCancelling() && !stands) ? Next.CANCEL : this.host.end(end, job);
 		if (next == Next.STOP) {
 			count(Outcome.of(state, outcome));
 		}

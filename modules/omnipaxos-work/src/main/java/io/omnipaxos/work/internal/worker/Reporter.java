@@ -62,6 +62,9 @@ final class Reporter {
 
 	private boolean inFlight;
 
+	/** Whether the state had outdated rooms at the last look. */
+	private boolean roomsChanged;
+
 	private volatile boolean closed;
 
 	Reporter(Replicated<WorkTable> table, Setup setup, long worker, RunThreads threads) {
@@ -77,10 +80,14 @@ final class Reporter {
 		this.closed = true;
 	}
 
-	/** Submits the end of a run, alone if it is large. */
-	CompletableFuture<Next> submit(End end) {
+	/**
+	 * Submits the end of a run, alone if it is large. That of a workflow only joins a
+	 * report that is needed anyway: it would wait for a commit, and save one of its many
+	 * commands.
+	 */
+	CompletableFuture<Next> submit(End end, boolean ofJob) {
 		Item item = new Item(end, bytesOf(end.id()) + Portions.bytesOf(Objects.toString(end.outcome())));
-		if (!takes(item)) {
+		if ((!ofJob && !hasNews()) || !takes(item)) {
 			return this.table.submit(end);
 		}
 		send();
@@ -93,6 +100,11 @@ final class Reporter {
 	 */
 	boolean offer(Store step) {
 		return takes(new Item(step, bytesOf(step.id()) + ITEM_BYTES));
+	}
+
+	/** The state has to know these when an end lets it hand out the next work. */
+	private synchronized boolean hasNews() {
+		return this.roomsChanged || !this.calls.isEmpty();
 	}
 
 	private synchronized boolean takes(Item item) {
@@ -142,6 +154,7 @@ final class Reporter {
 			.takeWhile((run) -> budget.allows(bytesOf(run.id())))
 			.toList();
 		ReportedRooms.Change change = this.rooms.compare(this.threads::room);
+		this.roomsChanged = !change.rooms().isEmpty();
 		if (!change.urgent() && taken.isEmpty() && called.isEmpty() && returned.isEmpty()) {
 			return null;
 		}

@@ -389,8 +389,8 @@ public final class Session implements Host, EventsListener<WorkEvent> {
 	}
 
 	@Override
-	public WorkCommand.Next end(RunCommand.End end) {
-		return ask(() -> this.reporter.submit(end));
+	public WorkCommand.Next end(RunCommand.End end, boolean ofJob) {
+		return ask(() -> this.reporter.submit(end, ofJob));
 	}
 
 	@Override
