@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
@@ -229,20 +230,20 @@ public class DurableWorkEndpoint {
 	 */
 	@Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
 		return switch (operation) {
-			case "retry-all" -> write(operation,
-					(work) -> outcome(work, selection, inspection(work).retry(selection), "Workflows that continue: "));
+			case "retry-all" -> write(operation, (work) -> outcome(inspection(work)::changes, selection,
+					inspection(work).retry(selection), "Workflows that continue: "));
 			case "cancel-all" -> selection.equals(Selection.ALL)
 					? invalid("'cancel-all' needs a 'state', 'method', 'prefix', 'step' or 'cause'")
-					: write(operation, (work) -> outcome(work, selection, inspection(work).cancel(selection),
-							"Workflows that are being undone: "));
+					: write(operation, (work) -> outcome(inspection(work)::changes, selection,
+							inspection(work).cancel(selection), "Workflows that are being undone: "));
 			case "pause", "resume", "run-now" -> changeMethod(operation, selection);
 			default -> invalid(OF_ONE.contains(operation) ? "'%s' needs an 'id'".formatted(operation) : OPERATIONS);
 		};
 	}
 
 	/** A timeout is only a failure if the cluster has never heard of the change. */
-	private static WebEndpointResponse<OperationAnswer> outcome(DurableWork work, Selection selection,
-			CompletableFuture<Integer> change, String text) {
+	static WebEndpointResponse<OperationAnswer> outcome(Supplier<CompletableFuture<List<ChangeRow>>> changes,
+			Selection selection, CompletableFuture<Integer> change, String text) {
 		try {
 			return done(text + await(change.copy()));
 		}
@@ -250,7 +251,7 @@ public class DurableWorkEndpoint {
 			if (!(ex.getCause() instanceof TimeoutException)) {
 				throw ex;
 			}
-			ChangeRow running = await(inspection(work).changes()).stream()
+			ChangeRow running = await(changes.get()).stream()
 				.filter((one) -> one.selection().equals(selection) && one.state().equals(ChangeRow.RUNNING))
 				.findFirst()
 				.orElse(null);

@@ -9,12 +9,15 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 import javax.management.JMException;
@@ -30,12 +33,15 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.observation.transport.SenderContext;
+import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.Durable;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.Steps;
+import io.omnipaxos.work.internal.ChangeRow;
+import io.omnipaxos.work.internal.Inspection.Selection;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -148,6 +154,19 @@ class DurableWorkEndpointTests {
 				"$.changes[0]"))
 			.containsAllEntriesOf(Map.of("operation", "cancel-all", "state", "DONE", "changed", 1));
 		work.resume("orders.fulfil").join();
+	}
+
+	@Test
+	void aBulkChangeThatOutlastsTheRequestIsAcceptedWithItsProgress() {
+		ChangeRow running = new ChangeRow("change-1", "retry-all", Selection.ALL, "shop-1", Instant.EPOCH,
+				Instant.EPOCH, 300, 900, ChangeRow.RUNNING, null);
+
+		WebEndpointResponse<OperationAnswer> answer = DurableWorkEndpoint.outcome(
+				() -> CompletableFuture.completedFuture(List.of(running)), Selection.ALL,
+				CompletableFuture.failedFuture(new TimeoutException()), "Retried: ");
+
+		assertThat(answer.getStatus()).isEqualTo(202);
+		assertThat(answer.getBody()).asString().contains("300 of about 900", "?view=changes", "change-1");
 	}
 
 	@Test
