@@ -3,6 +3,8 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +17,7 @@ import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.awaitility.Awaitility;
@@ -31,6 +34,7 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,6 +81,35 @@ class ListenersTests {
 			assertThat(health(listeners).getStatus()).isEqualTo(Status.UP);
 			assertThat(context.getBean(MeterRegistry.class).find("omnipaxos.subscription.lag").gauges()).isEmpty();
 		});
+	}
+
+	@Test
+	void afterTheStartOnlyAVisitorsListenerFailsUnreported() {
+		this.application.withUserConfiguration(LazyExport.class).run((context) -> {
+			ReplicatedLog<String> log = context.getBean(Words.class).log;
+			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+			List<Subscription> ofRequest = CompletableFuture
+				.supplyAsync(() -> List.of(context.getBean(Subscription.class), failing(log, "of-visitor")),
+						DaemonThread::run)
+				.join();
+			Subscription ofMain = failing(log, "of-main");
+
+			assertThat(log.append("a")).succeedsWithin(Patience.LIMIT);
+			ofRequest.forEach((one) -> assertThat(one.ended()).failsWithin(Patience.LIMIT));
+			assertThat(ofMain.ended()).failsWithin(Patience.LIMIT);
+
+			Health health = health(context.getBean(ListenersHealthIndicator.class));
+			assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+			assertThat(health.getDetails().get("logs")).asString()
+				.contains("of-lazy-bean", "of-main")
+				.doesNotContain("of-visitor");
+		});
+	}
+
+	private static Subscription failing(ReplicatedLog<String> log, String name) {
+		return log.follow(0, (entry) -> {
+			throw new IllegalStateException("gone");
+		}, FollowOptions.DEFAULT.named(name));
 	}
 
 	@Test
@@ -149,6 +182,17 @@ class ListenersTests {
 		Health health = indicator.health(true);
 		assertThat(health).isNotNull();
 		return health;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class LazyExport {
+
+		@Bean
+		@Lazy
+		Subscription export(ReplicatedLog<String> log) {
+			return failing(log, "of-lazy-bean");
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

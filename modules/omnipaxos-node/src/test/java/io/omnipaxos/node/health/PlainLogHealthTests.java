@@ -24,6 +24,7 @@ import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.jspecify.annotations.Nullable;
@@ -158,9 +159,11 @@ class PlainLogHealthTests {
 	}
 
 	@Test
-	void aLateListenerThatHasFailedIsOnlyReportedIfItGetsQueries() {
+	void aFailedListenerOfATaskIsOnlyReportedIfItGetsQueries() {
 		this.health.includeNewListeners();
-		Subscription late = this.log.follow(0, PlainLogHealthTests::fail);
+		Subscription late = CompletableFuture
+			.supplyAsync(() -> this.log.follow(0, PlainLogHealthTests::fail), DaemonThread::run)
+			.join();
 		assertThat(late.ended()).failsWithin(Patience.LIMIT);
 		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
 

@@ -57,8 +57,13 @@ public final class Subscriptions<T> {
 
 	private final WatchPool pool;
 
-	/** The thread that starts the application, until that is ready. */
-	private volatile @Nullable Thread starter = Thread.currentThread();
+	/** The thread that starts the application. */
+	private final Thread main = Thread.currentThread();
+
+	private volatile boolean ready;
+
+	/** Tells whether its caller is setting up a lasting part of the application. */
+	private volatile BooleanSupplier settingUp = () -> false;
 
 	public Subscriptions(String log) {
 		this.pool = new WatchPool(log);
@@ -87,19 +92,23 @@ public final class Subscriptions<T> {
 	 * tells the application's own listeners from those of its first clients.
 	 */
 	private Standing standingOf(long from, LogListener<T> listener, FollowOptions options) {
-		Thread starting = this.starter;
-		boolean byStart = Thread.currentThread() == starting;
-		if (options.isState() || (byStart && from == 0 && !options.isInBackground())) {
+		boolean byMain = Thread.currentThread() == this.main;
+		if (options.isState() || (byMain && !this.ready && from == 0 && !options.isInBackground())) {
 			return Standing.STATE;
 		}
-		boolean lasting = (listener instanceof Watch<T>) ? byStart
-				: (starting != null || listener instanceof StateFollower<T> || listener instanceof PieceListener<T>);
-		return lasting ? Standing.SERVICE : Standing.GUEST;
+		boolean ofLibrary = listener instanceof StateFollower<T> || listener instanceof PieceListener<T>;
+		boolean mayBeOfClient = listener instanceof Watch<T> || (this.ready && !ofLibrary);
+		return (mayBeOfClient && !byMain && !this.settingUp.getAsBoolean()) ? Standing.GUEST : Standing.SERVICE;
 	}
 
 	/** The application has finished its start. */
 	public void applicationReady() {
-		this.starter = null;
+		this.ready = true;
+	}
+
+	/** Counts a listener as the application's own if a condition holds on its caller. */
+	public void ownIf(BooleanSupplier settingUp) {
+		this.settingUp = settingUp;
 	}
 
 	public void start(LogSubscription<T> subscription, ReplicaView view) {
@@ -270,7 +279,7 @@ public final class Subscriptions<T> {
 
 	/**
 	 * The same, without the listeners of clients and tasks that have ended. One that
-	 * answers queries stays, because it may be a store that was created lazily.
+	 * answers queries stays, because it is a store.
 	 */
 	public List<SubscriptionStatus> statusesForHealth(long decided) {
 		return shown().filter(

@@ -1,6 +1,7 @@
 package io.omnipaxos.node.internal.inspect;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
@@ -22,6 +23,13 @@ public final class PlainLogs {
 	/** Returns whether no snapshot keeps what it drops. */
 	public static boolean expires(ReplicatedLog<?> log) {
 		return log instanceof DefaultReplicatedLog<?> own && own.expires();
+	}
+
+	/** Counts a listener as the application's own if a condition holds on its caller. */
+	public static void ownListenersIf(ReplicatedLog<?> log, BooleanSupplier settingUp) {
+		if (log instanceof DefaultReplicatedLog<?> own) {
+			own.followers().ownIf(settingUp);
+		}
 	}
 
 	/** Returns its subscriptions, without those of clients and tasks that have ended. */
