@@ -51,7 +51,7 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 	/** As long as HikariCP lets a thread wait for a connection. */
 	private static final Duration TURN_PATIENCE = Duration.ofSeconds(30);
 
-	/** Further commits wait for the cluster, so that the relay does not fall behind. */
+	/** Further commits wait for the cluster, so that it does not fall behind. */
 	private static final int MAX_UNAWAITED = 1000;
 
 	private final ListableBeanFactory beans;

@@ -72,17 +72,11 @@ final class StartTable {
 		this.relayed = mark + "%";
 	}
 
-	List<String> add(List<String> starts) {
-		return add(starts, null);
-	}
-
 	/**
 	 * Adds starts to the current transaction.
-	 * @param ifForRelay is run if the relay will find the rows. Without it, nothing is
-	 * done to find that out
 	 * @return keys of their rows, or none if the transaction can't write any
 	 */
-	List<String> add(List<String> starts, @Nullable Runnable ifForRelay) {
+	List<String> add(List<String> starts) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				|| !TransactionSynchronizationManager.hasResource(this.tables.dataSource())
 				|| !this.tables.isUsable()) {
@@ -97,8 +91,7 @@ final class StartTable {
 		}
 		try {
 			this.tables.inCurrentTransaction(
-					(status) -> this.transactions.inTransactionOfApplication((connection) -> (ifForRelay != null)
-							? insertAndLocate(connection, rows, ifForRelay) : insertStarts(rows)));
+					(status) -> this.transactions.inTransactionOfApplication((connection) -> insertStarts(rows)));
 			return keys;
 		}
 		catch (IllegalTransactionStateException ex) {
@@ -117,25 +110,6 @@ final class StartTable {
 					rows.stream().flatMap(Arrays::stream).toArray());
 			default -> this.jdbc.batchUpdate(INSERT_STARTS + START, rows).length;
 		};
-	}
-
-	/** PostgreSQL's driver would need another round trip for the schema. */
-	private int insertAndLocate(Connection connection, List<Object[]> rows, Runnable ifForRelay) throws SQLException {
-		String schema;
-		if (this.transactions.isPostgreSql()) {
-			schema = this.jdbc
-				.queryForList(INSERT_STARTS + listOf(START, rows.size()) + " RETURNING current_schema()", String.class,
-						rows.stream().flatMap(Arrays::stream).toArray())
-				.get(0);
-		}
-		else {
-			insertStarts(rows);
-			schema = connection.getSchema();
-		}
-		if (locate(connection, schema) == Committed.FOR_RELAY) {
-			ifForRelay.run();
-		}
-		return rows.size();
 	}
 
 	private static String listOf(String placeholder, int count) {

@@ -61,9 +61,6 @@ final class TransactionStarts implements TransactionSynchronization {
 	/** Completes with that, or when it is too late to wait for it. */
 	private CompletableFuture<?> awaited = this.passed;
 
-	/** How many batches are known to have their rows where the relay looks. */
-	private int forRelay;
-
 	private boolean ordered;
 
 	private TransactionStarts(Outbox outbox) {
@@ -95,9 +92,7 @@ final class TransactionStarts implements TransactionSynchronization {
 		List<String> texts = (this.evicting != null)
 				? starts.stream().map((start) -> this.outbox.cluster().hold(start, this.hold)).toList() : starts;
 		WorkTables tables = this.outbox.tables();
-		boolean waits = this.ordered || this.outbox.unawaited().availablePermits() == 0;
-		List<String> keys = (tables == null) ? List.of()
-				: waits ? tables.starts().add(texts) : tables.starts().add(texts, () -> this.forRelay++);
+		List<String> keys = (tables != null) ? tables.starts().add(texts) : List.of();
 		this.batches.add(new Batch(new ArrayList<>(texts), keys, committed, new CompletableFuture<>()));
 		if (!keys.isEmpty()) {
 			return;
@@ -154,13 +149,8 @@ final class TransactionStarts implements TransactionSynchronization {
 	 * an exception.
 	 */
 	@Override
-	@SuppressWarnings("FutureReturnValueIgnored")
 	public void afterCommit() {
 		committed();
-		if (this.forRelay > 0 && this.forRelay == this.batches.size() && this.outbox.unawaited().tryAcquire()) {
-			leaveRowsToRelay().thenRun(this.outbox.unawaited()::release);
-			return;
-		}
 		List<String> keys = this.batches.stream().map(Batch::key).filter(Objects::nonNull).toList();
 		try {
 			this.rows = keys.isEmpty() ? Map.of() : Objects.requireNonNull(this.outbox.tables()).starts().find(keys);
@@ -225,11 +215,12 @@ final class TransactionStarts implements TransactionSynchronization {
 	}
 
 	/** The relay may need the connection of this thread, so nothing waits for it. */
-	private CompletableFuture<Void> leaveRowsToRelay() {
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void leaveRowsToRelay() {
 		List<Batch> left = this.batches.stream().filter((batch) -> batch.key() != null).toList();
 		this.batches.removeIf((batch) -> batch.key() != null);
 		left.forEach((batch) -> batch.texts().clear());
-		return relay().request().thenRun(() -> left.forEach((batch) -> batch.passed().complete(true)));
+		relay().request().thenRun(() -> left.forEach((batch) -> batch.passed().complete(true)));
 	}
 
 	private StartRelay relay() {
@@ -273,17 +264,25 @@ final class TransactionStarts implements TransactionSynchronization {
 		}
 	}
 
+	/** Without a row that a relay finds, only the wait protects a start from a crash. */
+	@SuppressWarnings("FutureReturnValueIgnored")
 	private void beginWait() {
 		this.passed = CompletableFuture
 			.allOf(this.batches.stream().map(Batch::passed).toArray(CompletableFuture<?>[]::new));
-		this.awaited = this.passed.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		if (!this.ordered && with(Committed.FOR_RELAY).size() == this.batches.size()
+				&& this.outbox.unawaited().tryAcquire()) {
+			this.passed.thenRun(this.outbox.unawaited()::release);
+		}
+		else {
+			this.awaited = this.passed.copy().completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+		}
 	}
 
 	/**
 	 * What the transactions of an application share. Without JDBC, it has no tables.
 	 *
-	 * @param unawaited has a permit for each further commit that may leave its starts to
-	 * the relay
+	 * @param unawaited has a permit for each further commit that need not wait for the
+	 * cluster
 	 */
 	record Outbox(DeferredStarts cluster, @Nullable WorkTables tables, @Nullable StartRelay relay, Semaphore unawaited,
 			AtomicBoolean warnedOfNoRow, AtomicBoolean warnedOfTenants) {

@@ -3,7 +3,7 @@ package io.omnipaxos.spring.work;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** The same in PostgreSQL, with commits that leave their starts to the relay. */
+/** The same in PostgreSQL, with commits that don't wait for the cluster. */
 @Tag("long")
 class UnawaitedPostgreSqlTransactionsTests extends PostgreSqlTransactionsTests {
 

@@ -3,7 +3,7 @@ package io.omnipaxos.spring.work;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** The same with tenants, with commits that leave their starts to the relay. */
+/** The same with tenants, with commits that don't wait for the cluster. */
 @Tag("full")
 class UnawaitedTenantTransactionsTests extends TenantTransactionsTests {
 
