@@ -282,7 +282,7 @@ class JpaStepTests {
 			steps.inTransaction().onCancel("debit", (key) -> add(-10));
 			steps.sleep("rest", Duration.ofDays(1));
 		});
-		awaitState(State.WAITING);
+		await().until(() -> "rest".equals(get(this.work.status("saga")).orElseThrow().step()));
 		get(this.work.cancel("saga"));
 
 		awaitState(State.CANCELLED);
