@@ -39,6 +39,9 @@ final class StartBatches {
 
 	private long bytes;
 
+	/** Whether one of the gathered starts waits for all earlier commands. */
+	private boolean patient;
+
 	private int inFlight;
 
 	/** Counts the callers that have more starts to add. */
@@ -50,8 +53,11 @@ final class StartBatches {
 		this.level = FormatLevel.of(table.log());
 	}
 
-	/** Submits a {@link Start} or an {@link Enqueue}, and returns its result. */
-	CompletableFuture<Boolean> submit(UserCommand<Boolean> alone, StartOrder order) {
+	/**
+	 * Submits a {@link Start} or an {@link Enqueue}, and returns its result.
+	 * @param hurried whether it need not wait for a few earlier commands
+	 */
+	CompletableFuture<Boolean> submit(UserCommand<Boolean> alone, StartOrder order, boolean hurried) {
 		if (!this.level.allows(V0_0_8)) {
 			return order.send(() -> this.table.submit(alone));
 		}
@@ -64,24 +70,18 @@ final class StartBatches {
 			return order.send(() -> this.table.submit(alone));
 		}
 		Pending pending = new Pending(alone, item, order, new CompletableFuture<>());
-		add(pending, size, limit);
+		add(pending, size, limit, hurried);
 		return pending.isNew();
 	}
 
-	private synchronized void add(Pending pending, long size, long limit) {
+	private synchronized void add(Pending pending, long size, long limit, boolean hurried) {
 		if (this.bytes + size > limit) {
 			flush();
 		}
 		this.gathered.add(pending);
 		this.bytes += size;
-		flushBelow(1);
-	}
-
-	/**
-	 * Sends what has gathered without waiting for earlier commands, unless they are many.
-	 */
-	void hurry() {
-		flushBelow(FEW_COMMANDS);
+		this.patient |= !hurried;
+		flushBelow(this.patient ? 1 : FEW_COMMANDS);
 	}
 
 	private synchronized void flushBelow(int commands) {
@@ -117,6 +117,7 @@ final class StartBatches {
 		List<Pending> batch = this.gathered;
 		this.gathered = new ArrayList<>();
 		this.bytes = 0;
+		this.patient = false;
 		batch.removeIf(Pending::failsIfItOvertakes);
 		if (batch.isEmpty()) {
 			return;

@@ -133,12 +133,9 @@ public final class Starts {
 	 * may still fail.
 	 */
 	private CompletableFuture<Boolean> submitDirectly(Start start, UserCommand<Boolean> command, StartOrder order) {
-		CompletableFuture<Boolean> isNew = this.batches.submit(command, order);
 		BeanMethod known = this.setup.methods.get(start.method());
-		if (known != null && known.job() == null && !isOrdered(start)) {
-			this.batches.hurry();
-		}
-		return orEnqueue(start, order, isNew);
+		boolean hurried = known != null && known.job() == null && !isOrdered(start);
+		return orEnqueue(start, order, this.batches.submit(command, order, hurried));
 	}
 
 	/**
@@ -282,7 +279,7 @@ public final class Starts {
 
 	private CompletableFuture<Boolean> send(Pending pending) {
 		return CompletableFuture.completedFuture(pending.start())
-			.thenCompose((start) -> this.batches.submit(commandOf(start), pending.order()));
+			.thenCompose((start) -> this.batches.submit(commandOf(start), pending.order(), false));
 	}
 
 	private record Pending(Start start, StartOrder order, CompletableFuture<Boolean> isNew) {
