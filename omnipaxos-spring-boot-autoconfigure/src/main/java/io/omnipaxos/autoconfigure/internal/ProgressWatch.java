@@ -10,9 +10,7 @@ import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Replicated;
 
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryAware;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
@@ -21,34 +19,32 @@ import org.springframework.core.annotation.Order;
 
 /** Runs the checks of a node's health, from the end of the application's start. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-public class ProgressWatch extends Lookout
-		implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>>, BeanFactoryAware {
-
-	private final OmniPaxosNode node;
+public class ProgressWatch extends Lookout implements ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
 	private final NodeHealth health;
 
 	private final AtomicBoolean wasReady = new AtomicBoolean();
 
 	public ProgressWatch(OmniPaxosNode node, ScheduledExecutorService scheduler, List<Replicated<?>> states) {
-		this(node, new NodeHealth(node), scheduler);
+		this(new NodeHealth(node), scheduler);
+		node.logs().forEach((log) -> PlainLogs.ownListenersIf(log, ProgressWatch::callerCreatesSingleton));
 		// A mock in a test has no log.
 		states.stream().filter((state) -> Objects.nonNull(state.log())).forEach(this.health::include);
 	}
 
-	private ProgressWatch(OmniPaxosNode node, NodeHealth health, ScheduledExecutorService scheduler) {
+	private ProgressWatch(NodeHealth health, ScheduledExecutorService scheduler) {
 		super(scheduler, health.checkInterval());
-		this.node = node;
 		this.health = health;
 	}
 
-	@Override
-	public void setBeanFactory(BeanFactory factory) {
-		if (factory instanceof ConfigurableListableBeanFactory beans) {
-			LazyCreations creations = new LazyCreations(beans);
-			beans.addBeanPostProcessor(creations);
-			this.node.logs().forEach((log) -> PlainLogs.ownListenersIf(log, creations::includeCaller));
-		}
+	/**
+	 * A lazy bean is often created by a request, but its listeners outlive that. Only the
+	 * stack tells, because no callback of Spring precedes each attempt to create a bean.
+	 */
+	private static boolean callerCreatesSingleton() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames
+				.anyMatch((frame) -> frame.getClassName().equals(DefaultSingletonBeanRegistry.class.getName())));
 	}
 
 	public NodeHealth health() {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,8 +36,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Health shows a listener that has stopped, although its log is healthy. */
 class ListenersTests {
@@ -88,6 +91,8 @@ class ListenersTests {
 		this.application.withUserConfiguration(LazyExport.class).run((context) -> {
 			ReplicatedLog<String> log = context.getBean(Words.class).log;
 			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+			assertThatException().isThrownBy(() -> context.getBean(Subscription.class))
+				.withMessageContaining("not yet");
 			List<Subscription> ofRequest = CompletableFuture
 				.supplyAsync(() -> List.of(context.getBean(Subscription.class), failing(log, "of-visitor")),
 						DaemonThread::run)
@@ -184,12 +189,16 @@ class ListenersTests {
 		return health;
 	}
 
+	/** Its first creation fails. */
 	@Configuration(proxyBeanMethods = false)
 	static class LazyExport {
+
+		private final AtomicBoolean tried = new AtomicBoolean();
 
 		@Bean
 		@Lazy
 		Subscription export(ReplicatedLog<String> log) {
+			Assert.state(this.tried.getAndSet(true), "not yet");
 			return failing(log, "of-lazy-bean");
 		}
 
