@@ -152,6 +152,26 @@ class EnqueueAllTests {
 		assertThat(answers).extracting(WorkCluster::answer).containsExactly(true, true, true, false);
 	}
 
+	/** A cancellation that is sent directly only finds what was sent before it. */
+	@Test
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void aWorkflowIsSentAtOnceButTakesNoOrderedStartAlong() {
+		start();
+		Replicated<WorkTable> table = table();
+
+		List<CompletableFuture<?>> cancelled = answer(table.readLocal((works) -> {
+			this.work.start("in flight", "rest", "x");
+			this.work.start("hurried", "rest", "x");
+			this.work.enqueue("ordered", Jobs::book, Booking.of(1));
+			this.work.start("behind it", "rest", "x");
+			return List.of(table.submit(new UserCommand.Cancel("hurried")),
+					table.submit(new UserCommand.Cancel("ordered")));
+		}));
+
+		assertThat(failureOf(cancelled.get(0))).isNull();
+		assertThat(failureOf(cancelled.get(1))).isInstanceOf(WorkRefusedException.class);
+	}
+
 	@Test
 	void theStartsOfAStepReachTheLogBeforeItsResult() {
 		start();
@@ -278,6 +298,11 @@ class EnqueueAllTests {
 		@Durable(name = "measure")
 		Integer measure(String text) {
 			return text.hashCode();
+		}
+
+		@Durable(name = "rest")
+		void rest(String unused, Steps steps) {
+			steps.sleep("a day", Duration.ofDays(1));
 		}
 
 		@Durable(name = "fan out", attempts = 1)

@@ -32,7 +32,7 @@ final class TransactionStarts implements TransactionSynchronization {
 	private static final Logger logger = LoggerFactory.getLogger(SpringTransactions.class);
 
 	/** How long a commit waits for the cluster, which gets the starts later otherwise. */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	static final Duration PATIENCE = Duration.ofSeconds(5);
 
 	private final Outbox outbox;
 

@@ -3,6 +3,7 @@ package io.omnipaxos.spring.work;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -11,6 +12,7 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import io.omnipaxos.work.Durable;
@@ -86,6 +88,36 @@ class UnawaitedStartsTests {
 		});
 
 		assertThat(found).isCompletedWithValue(true);
+	}
+
+	@Test
+	void aCommitDoesNotWaitUntilItsStartIsApplied() {
+		DurableWork work = this.runner.work();
+		CompletableFuture<Boolean> released = new CompletableFuture<>();
+		try {
+			new TransactionTemplate(this.manager).executeWithoutResult((status) -> {
+				work.start("mail-1", "send", "Ann").join();
+				stallCommandsUntil(released);
+				// A commit that waits gives up later than this.
+				released.completeOnTimeout(true, TransactionStarts.PATIENCE.toMillis() / 2, TimeUnit.MILLISECONDS);
+			});
+			assertThat(released).isNotDone();
+		}
+		finally {
+			released.complete(true);
+		}
+		assertThat(work.result("mail-1", String.class)).succeedsWithin(Patience.LIMIT).isEqualTo("Dear Ann");
+	}
+
+	/** No command is applied during a query. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void stallCommandsUntil(CompletableFuture<Boolean> released) {
+		CompletableFuture<Boolean> stalled = new CompletableFuture<>();
+		Replicated.allOn(this.node)
+			.stream()
+			.filter((state) -> state.log().name().equals(this.node.log(WorkRunner.log()).name()))
+			.forEach((state) -> state.readLocal((works) -> stalled.complete(true) && released.join()));
+		assertThat(stalled).succeedsWithin(Patience.LIMIT);
 	}
 
 	static class Mails {
