@@ -93,10 +93,12 @@ class ServingDuringWritesTests {
 		}
 	}
 
-	/** Returns the length of the log afterwards. */
+	/**
+	 * Even a slow disk has some fast writes. Returns the length of the log afterwards.
+	 */
 	private long writeSlowly(ReplicatedLog<String> log) {
-		this.storage.slowDown(SLOW);
 		for (int i = 0; i < SLOW_WRITES; i++) {
+			this.storage.slowDown((i == SLOW_WRITES - 10) ? Duration.ZERO : SLOW);
 			resultOf(log.append("slow"));
 		}
 		return SLOW_WRITES;

@@ -20,8 +20,14 @@ final class StorageWriter {
 	/** Below this, waking two threads takes more than a tenth of the write. */
 	static final long SLOW_NANOS = TimeUnit.MICROSECONDS.toNanos(800);
 
-	/** A busy processor delays many writes, but only a slow storage delays all. */
-	private static final int SLOW_IN_A_ROW = 64;
+	/** So many slow writes in a row make a storage slow. */
+	private static final int SLOW_SCORE = 16;
+
+	/**
+	 * A fast write outweighs so many slow ones. A busy processor delays many writes, but
+	 * only a slow storage delays nearly all.
+	 */
+	private static final int FAST_WEIGHT = 4;
 
 	private final Storage storage;
 
@@ -32,7 +38,7 @@ final class StorageWriter {
 	private final ReplicaCounters counters;
 
 	/** Only changed by the thread that writes. */
-	private volatile long slowInARow;
+	private volatile int score;
 
 	private volatile @Nullable Thread writing;
 
@@ -53,7 +59,7 @@ final class StorageWriter {
 	 * @param meanwhile runs in the calling thread if another one writes
 	 */
 	void write(List<StorageOp> ops, Meanwhile meanwhile) {
-		if (this.slowInARow < SLOW_IN_A_ROW) {
+		if (this.score < SLOW_SCORE) {
 			write(ops);
 			return;
 		}
@@ -109,8 +115,8 @@ final class StorageWriter {
 		}
 		long nanos = System.nanoTime() - start;
 		this.counters.written(entries, nanos);
-		long before = this.slowInARow;
-		this.slowInARow = (nanos < SLOW_NANOS) ? 0 : before + 1;
+		int before = this.score;
+		this.score = (nanos < SLOW_NANOS) ? Math.max(0, before - FAST_WEIGHT) : Math.min(2 * SLOW_SCORE, before + 1);
 	}
 
 	void stop() {
