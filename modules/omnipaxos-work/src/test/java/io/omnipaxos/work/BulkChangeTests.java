@@ -86,6 +86,24 @@ class BulkChangeTests {
 		}
 	}
 
+	@Test
+	void eachOfManyConcurrentCancellationsSparesLaterJobs() {
+		try (WorkCluster cluster = cluster(false)) {
+			DurableWork work = cluster.work(0);
+			answer(work.pause("bank.mail"));
+
+			// No command is applied during a query, so all calls are open together.
+			List<CompletableFuture<Integer>> cancelled = cluster.look((table) -> IntStream.range(0, 400)
+				.mapToObj((call) -> work.cancelAll(WorkFilter.ALL.queued()))
+				.toList());
+			String later = answer(work.enqueue(Bank::mail, new Booking("ann", 0)));
+
+			assertThat(cancelled).extracting(WorkCluster::answer).containsOnly(0);
+			assertThat(cluster.status(later).state()).isEqualTo(State.WAITING);
+			assertThat(answer(inspection(cluster, 0).changes())).hasSize(100);
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void theQueuedJobsAreThoseThatAreDueAndHaveNotBegun(boolean inTable) {

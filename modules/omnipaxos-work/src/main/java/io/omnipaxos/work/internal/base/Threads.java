@@ -50,6 +50,8 @@ public final class Threads {
 
 	private final Executor pooled = Pools.elastic((task) -> create(this.platform.runs(), task));
 
+	private final Executor bulk = Pools.limited(PLATFORM, (task) -> create(this.platform.runs(), task));
+
 	private volatile boolean reusing;
 
 	private final AtomicInteger branches = new AtomicInteger();
@@ -97,6 +99,14 @@ public final class Threads {
 	/** Returns what completes the futures of users, whose callbacks may wait. */
 	public Executor callbacks() {
 		return this.callbacks;
+	}
+
+	/**
+	 * Returns what runs changes of many works, which block. Thousands may be called at
+	 * once.
+	 */
+	public Executor forBulkChanges() {
+		return this.bulk;
 	}
 
 	/** Gives a run a thread, which inherits nothing from the caller. */

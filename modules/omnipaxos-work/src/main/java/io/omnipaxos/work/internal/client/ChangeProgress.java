@@ -57,7 +57,7 @@ final class ChangeProgress {
 	}
 
 	/**
-	 * Runs a change on its own thread, and returns how many works it has changed.
+	 * Runs a change on another thread, and returns how many works it has changed.
 	 * @param change gets the place in the log at which it was called
 	 */
 	CompletableFuture<Integer> run(Consumer<Moment> change) {
@@ -72,7 +72,7 @@ final class ChangeProgress {
 			}
 			end(row(ChangeRow.DONE)).join();
 			return this.changed.get();
-		}, this.setup.threads::startUrgent);
+		}, this.setup.threads.forBulkChanges());
 	}
 
 	/** A node that catches up with a snapshot skips its own command. */

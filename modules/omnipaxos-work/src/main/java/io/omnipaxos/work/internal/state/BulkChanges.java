@@ -3,6 +3,7 @@ package io.omnipaxos.work.internal.state;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +47,20 @@ public final class BulkChanges {
 			Known before = this.changes.remove(report.id());
 			this.changes.put(report.id(), new Known(report,
 					(before != null) ? before.call() : new Moment(at.index(), at.time().toEpochMilli(), at.token())));
-			if (this.changes.size() > KEPT) {
-				this.changes.remove(this.changes.keySet().iterator().next());
-			}
+			dropOldest(report.updated());
 		}
+	}
+
+	/** A change that has just begun stays, because its caller needs its moment. */
+	private void dropOldest(Instant now) {
+		Iterator<Known> oldest = this.changes.values().iterator();
+		while (this.changes.size() > KEPT && !isRunning(oldest.next().report(), now)) {
+			oldest.remove();
+		}
+	}
+
+	private static boolean isRunning(ChangeRow report, Instant now) {
+		return report.state().equals(ChangeRow.RUNNING) && !report.updated().plus(SILENCE).isBefore(now);
 	}
 
 	/**
@@ -66,7 +77,7 @@ public final class BulkChanges {
 			.stream()
 			.map(Known::report)
 			.filter((one) -> one.updated().plus(SHOWN).isAfter(now))
-			.map((one) -> (one.state().equals(ChangeRow.RUNNING) && one.updated().plus(SILENCE).isBefore(now))
+			.map((one) -> (one.state().equals(ChangeRow.RUNNING) && !isRunning(one, now))
 					? one.stopped("its instance has stopped, or can't reach the cluster") : one)
 			.sorted(Comparator.comparing(ChangeRow::begun).reversed())
 			.toList();
