@@ -26,8 +26,7 @@ import org.springframework.boot.health.contributor.Status;
  * failed and receives nothing more, or has been waiting at an entry for a while, but not
  * if it is only slow, an operator has paused it, or its log has not started yet. The logs
  * themselves are healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
- * A listener that a request or a task has added, such as for a browser, is left out once
- * it has ended.
+ * The listener of a client, such as a browser, is left out once it has ended.
  *
  * @since 0.1.0
  */

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
@@ -18,9 +17,9 @@ import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
-import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
+import io.omnipaxos.test.internal.WebRequest;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,10 +92,8 @@ class ListenersTests {
 			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
 			assertThatException().isThrownBy(() -> context.getBean(Subscription.class))
 				.withMessageContaining("not yet");
-			List<Subscription> ofRequest = CompletableFuture
-				.supplyAsync(() -> List.of(context.getBean(Subscription.class), failing(log, "of-visitor")),
-						DaemonThread::run)
-				.join();
+			List<Subscription> ofRequest = WebRequest
+				.run((response) -> List.of(context.getBean(Subscription.class), failing(log, "of-visitor")));
 			Subscription ofMain = failing(log, "of-main");
 
 			assertThat(log.append("a")).succeedsWithin(Patience.LIMIT);

@@ -1,5 +1,8 @@
 package io.omnipaxos.node.health;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
@@ -8,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -27,6 +31,7 @@ import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
+import io.omnipaxos.test.internal.WebRequest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,16 +164,37 @@ class PlainLogHealthTests {
 	}
 
 	@Test
-	void aFailedListenerOfATaskIsOnlyReportedIfItGetsQueries() {
+	void aFailedListenerOfARequestIsOnlyReportedIfItGetsQueries() throws IOException {
 		this.health.includeNewListeners();
-		Subscription late = CompletableFuture
-			.supplyAsync(() -> this.log.follow(0, PlainLogHealthTests::fail), DaemonThread::run)
-			.join();
+		Subscription late = WebRequest.run((response) -> this.log.follow(0, PlainLogHealthTests::fail));
 		assertThat(late.ended()).failsWithin(Patience.LIMIT);
 		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
 
 		assertThat(late.read(() -> 1)).failsWithin(Patience.LIMIT);
 		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(1);
+	}
+
+	@Test
+	void aFailedListenerOfATaskIsReportedUnlessItsClientHasLeft() throws IOException {
+		this.health.includeNewListeners();
+		OutputStream closed = WebRequest.run(Function.identity());
+		failInTask((entry) -> {
+			try {
+				closed.write('x');
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		});
+		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
+
+		failInTask(PlainLogHealthTests::fail);
+		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(1);
+	}
+
+	private void failInTask(LogListener<String> listener) {
+		assertThat(CompletableFuture.supplyAsync(() -> this.log.follow(0, listener), DaemonThread::run).join().ended())
+			.failsWithin(Patience.LIMIT);
 	}
 
 	@Test

@@ -53,7 +53,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final long from;
 
-	private final Standing standing;
+	private volatile Standing standing;
 
 	private volatile boolean closed;
 
@@ -225,6 +225,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 			stopped(stop);
 		}
 		else if (!isClosed()) {
+			if (this.standing == Standing.TASK && WebStacks.include(cause)) {
+				this.standing = Standing.GUEST;
+			}
 			// First, as a caller that sees the failure may ask for its reason.
 			this.end = new HoldUp(Condition.FAILED, describe(cause), Instant.now());
 			this.failure = cause;

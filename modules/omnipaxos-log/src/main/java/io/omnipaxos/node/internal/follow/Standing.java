@@ -9,7 +9,10 @@ enum Standing {
 	/** The listener runs as long as the application, so operators have to know. */
 	SERVICE,
 
-	/** The listener was added for a client or a task, so its failure is only logged. */
+	/** Like a service, unless its failure shows that it has written to a client. */
+	TASK,
+
+	/** The listener was added for a client, so its failure is only logged. */
 	GUEST
 
 }

@@ -98,7 +98,10 @@ public final class Subscriptions<T> {
 		}
 		boolean ofLibrary = listener instanceof StateFollower<T> || listener instanceof PieceListener<T>;
 		boolean mayBeOfClient = listener instanceof Watch<T> || (this.ready && !ofLibrary);
-		return (mayBeOfClient && !byMain && !this.settingUp.getAsBoolean()) ? Standing.GUEST : Standing.SERVICE;
+		if (!mayBeOfClient || byMain || this.settingUp.getAsBoolean()) {
+			return Standing.SERVICE;
+		}
+		return (listener instanceof Watch<T> || WebStacks.includeCaller()) ? Standing.GUEST : Standing.TASK;
 	}
 
 	/** The application has finished its start. */
@@ -278,8 +281,8 @@ public final class Subscriptions<T> {
 	}
 
 	/**
-	 * The same, without the listeners of clients and tasks that have ended. One that
-	 * answers queries stays, because it is a store.
+	 * The same, without the listeners of clients that have ended. One that answers
+	 * queries stays, because it is a store.
 	 */
 	public List<SubscriptionStatus> statusesForHealth(long decided) {
 		return shown().filter(

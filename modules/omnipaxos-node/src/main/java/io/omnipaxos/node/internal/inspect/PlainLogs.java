@@ -32,7 +32,7 @@ public final class PlainLogs {
 		}
 	}
 
-	/** Returns its subscriptions, without those of clients and tasks that have ended. */
+	/** Returns its subscriptions, without those of clients that have ended. */
 	public static List<SubscriptionStatus> subscriptionsForHealth(ReplicatedLog<?> log) {
 		return (log instanceof DefaultReplicatedLog<?> own) ? own.followers().statusesForHealth(log.indexes().decided())
 				: log.subscriptions();
