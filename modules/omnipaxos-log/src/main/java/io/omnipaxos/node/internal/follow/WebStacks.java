@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 final class WebStacks {
 
 	private static final List<String> SERVERS = List.of("jakarta.servlet.", "org.apache.catalina.",
-			"org.apache.tomcat.websocket.", "org.eclipse.jetty.server.", "org.springframework.web.servlet.",
-			"org.springframework.web.socket.", "reactor.netty.", "io.grpc.stub.ServerCalls", "sun.net.httpserver.");
+			"org.apache.tomcat.websocket.server.", "org.eclipse.jetty.server.", "org.springframework.web.servlet.",
+			"reactor.netty.http.server.", "io.grpc.stub.ServerCalls", "sun.net.httpserver.");
 
 	/** Causes may form a cycle. */
 	private static final int MAX_CAUSES = 16;
