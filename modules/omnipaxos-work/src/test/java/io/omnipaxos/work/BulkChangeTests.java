@@ -86,6 +86,27 @@ class BulkChangeTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aSelectedParentDoesNotContinueAfterItsCancelledChild(boolean inTable) {
+		try (WorkCluster cluster = cluster(inTable)) {
+			DurableWork work = cluster.work(0);
+			answer(work.pause("bank.mail"));
+			List<String> ids = IntStream.range(0, 300).mapToObj("transfer-%s"::formatted).toList();
+			ids.stream()
+				.map((id) -> work.start(id, Bank::transfer, new Booking("ann", 0)))
+				.toList()
+				.forEach(WorkCluster::answer);
+			ids.stream().map((id) -> work.answer(id, "approval", true)).toList().forEach(WorkCluster::answer);
+			patiently().until(() -> answer(work.count()).getOrDefault(State.WAITING, 0) == 600);
+
+			assertThat(answer(work.cancelAll(WorkFilter.ALL.inState(State.WAITING)))).isEqualTo(600);
+
+			patiently().until(() -> answer(work.count()).values().stream().allMatch((open) -> open == 0));
+			assertThat(ids).extracting((id) -> cluster.status(id).state()).containsOnly(State.CANCELLED);
+		}
+	}
+
 	@Test
 	void eachOfManyConcurrentCancellationsSparesLaterJobs() {
 		try (WorkCluster cluster = cluster(false)) {
@@ -145,7 +166,8 @@ class BulkChangeTests {
 			assertThat(answer(work.list(State.STUCK, 300))).hasSize(200).allMatch((one) -> one.state() == State.STUCK);
 			assertThat(answer(work.list(State.WAITING, 300))).extracting(WorkStatus::id)
 				.containsExactlyInAnyOrderElementsOf(later);
-			assertThat(answer(inspection(cluster, 0).methods())).extracting(MethodRow::stuck).containsExactly(100, 100);
+			assertThat(answer(inspection(cluster, 0).methods())).extracting(MethodRow::stuck)
+				.containsExactly(100, 100, 0);
 			assertThat(answer(inspection(cluster, 0).causes(5))).extracting(Inspection.Cause::stuck)
 				.containsExactly(100, 100);
 			assertThat(answer(work.cancelAll(WorkFilter.ALL))).isEqualTo(200);
@@ -217,6 +239,18 @@ class BulkChangeTests {
 				throw new IllegalStateException("The bank is down");
 			}
 			this.booked.add(booking);
+		}
+
+		@Durable(name = "bank.transfer")
+		String transfer(Booking booking, Steps steps) {
+			steps.await("approval", Boolean.class);
+			try {
+				steps.call("mail", "bank.mail", booking, Void.class);
+				return "by mail";
+			}
+			catch (StepFailedException ex) {
+				return "by letter";
+			}
 		}
 
 		@Durable(name = "bank.mail", atOnce = 1)

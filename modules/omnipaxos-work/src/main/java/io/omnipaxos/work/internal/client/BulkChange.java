@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.client.Sweep.Direction;
 import io.omnipaxos.work.internal.client.Sweep.Found;
 import io.omnipaxos.work.internal.state.BulkChanges.Moment;
+import io.omnipaxos.work.internal.state.Children;
 import io.omnipaxos.work.internal.state.Work;
 import io.omnipaxos.work.internal.state.WorkTable;
 import io.omnipaxos.work.internal.view.Reports;
@@ -56,6 +58,9 @@ final class BulkChange {
 	/** The changed works that workers may hold, which keeps them in the heap. */
 	private final Set<String> held = new HashSet<>();
 
+	/** The parents that are cancelled before their turn, and whether that was sent. */
+	private final Map<String, Boolean> parents = new ConcurrentHashMap<>();
+
 	BulkChange(DurableWork work, Sweep sweep, Moment call, AtomicInteger changed) {
 		this.work = work;
 		this.sweep = sweep;
@@ -67,8 +72,12 @@ final class BulkChange {
 	}
 
 	void retryAll() {
-		this.sweep.forEach(Direction.OLDEST_FIRST, (any) -> true, true, (found) -> change(found,
-				(reports, id) -> !reports.isGivenUp(id), (id) -> this.work.retry(id).thenApply((done) -> true)));
+		this.sweep.forEach(Direction.OLDEST_FIRST, (any) -> true, true,
+				(found) -> change(found, BulkChange::toRetry, (id) -> this.work.retry(id).thenApply((done) -> true)));
+	}
+
+	private static Optional<String> toRetry(Reports reports, String id) {
+		return (reports.table().work(id).hasEnded() || reports.isGivenUp(id)) ? Optional.empty() : Optional.of(id);
 	}
 
 	/** A full heap has no room for rows until its own works are cancelled. */
@@ -82,7 +91,7 @@ final class BulkChange {
 
 	private void cancelAll(boolean withRows, Predicate<String> isNew) {
 		Consumer<List<Found>> action = (found) -> change(found.stream().filter((one) -> isNew.test(one.id())).toList(),
-				this::isStillSelected, this::cancel);
+				this::toCancel, this::cancel);
 		// Cancelling the head of a queue would let the next work begin.
 		this.sweep.where((filter) -> filter.state() != State.FAILED)
 			.forEach(Direction.LATEST_FIRST, (one) -> one.state != State.FAILED, withRows, action);
@@ -98,6 +107,23 @@ final class BulkChange {
 	/** A later failure may be that of a compensation which this change has caused. */
 	private boolean failedBeforeCall(Work candidate) {
 		return candidate.state == State.FAILED && candidate.turn < this.call.index();
+	}
+
+	/**
+	 * A child is cancelled through its highest selected ancestor, which would otherwise
+	 * continue as after a failure. Works that have ended in that way still count.
+	 */
+	private Optional<String> toCancel(Reports reports, String id) {
+		State state = reports.table().work(id).state;
+		if (state == State.DONE || (state != State.CANCELLED && !isStillSelected(reports, id))) {
+			return Optional.empty();
+		}
+		Optional<String> ancestor = Children.ancestors(reports.table(), id)
+			.stream()
+			.filter((above) -> this.parents.containsKey(above) || this.sweep.selects(reports, above))
+			.reduce((lower, higher) -> higher);
+		ancestor.ifPresent((highest) -> this.parents.putIfAbsent(highest, false));
+		return Optional.of(ancestor.orElse(id));
 	}
 
 	private boolean isStillSelected(Reports reports, String id) {
@@ -117,6 +143,10 @@ final class BulkChange {
 	}
 
 	private CompletableFuture<Boolean> cancel(String id) {
+		// A second cancellation would let a hung child overlap with the next job.
+		if (Boolean.TRUE.equals(this.parents.replace(id, true))) {
+			return CompletableFuture.completedFuture(true);
+		}
 		return this.calls.unlessRefused(this.work.cancel(id)
 			.thenCompose((decided) -> this.onlyQueued ? staysCancelled(id) : CompletableFuture.completedFuture(true)),
 				id, Work::hasEnded, false);
@@ -139,10 +169,10 @@ final class BulkChange {
 
 	/**
 	 * Changes some works in their order.
-	 * @param wanted is asked just before each change
+	 * @param wanted is asked just before each change, for the work to which it applies
 	 * @param change tells whether it has changed a work
 	 */
-	private void change(List<Found> found, BiPredicate<Reports, String> wanted,
+	private void change(List<Found> found, BiFunction<Reports, String, Optional<String>> wanted,
 			Function<String, CompletableFuture<Boolean>> change) {
 		List<Found> existing = found.stream().filter((one) -> one.seniority().isBefore(this.call)).toList();
 		for (List<Found> part : Portions.of(existing, (one) -> Math.max(one.length(), BYTES_AT_ONCE / AT_ONCE),
@@ -158,7 +188,7 @@ final class BulkChange {
 		}
 	}
 
-	private List<Target> load(List<String> ids, BiPredicate<Reports, String> wanted) {
+	private List<Target> load(List<String> ids, BiFunction<Reports, String, Optional<String>> wanted) {
 		List<String> absent = this.calls.readLocal((reports) -> {
 			forgetReleased(reports.table());
 			return ids.stream().filter(reports.table()::isInDatabase).toList();
@@ -177,14 +207,15 @@ final class BulkChange {
 			.toList();
 	}
 
-	private static Optional<Target> target(Reports reports, String id, BiPredicate<Reports, String> wanted) {
+	private static Optional<Target> target(Reports reports, String id,
+			BiFunction<Reports, String, Optional<String>> wanted) {
 		WorkTable table = reports.table();
 		if (table.isInDatabase(id)) {
 			throw WorkTable.notLoaded(id);
 		}
 		return reports.find(id)
-			.filter((one) -> !one.hasEnded() && wanted.test(reports, id))
-			.map((one) -> new Target(id, laneOf(table, id)));
+			.flatMap((one) -> wanted.apply(reports, id))
+			.map((chosen) -> new Target(chosen, laneOf(table, chosen)));
 	}
 
 	/**

@@ -38,6 +38,12 @@ record Sweep(Listings listings, List<WorkFilter> filters, @Nullable String cause
 		return new Sweep(this.listings, this.filters.stream().filter(kept).toList(), this.cause);
 	}
 
+	/** Returns whether a work in the heap is selected now. */
+	boolean selects(Reports reports, String id) {
+		return this.filters.stream().anyMatch((filter) -> reports.matches(filter, id))
+				&& new Diagnosis(reports).hasCause(id, this.cause);
+	}
+
 	/** Returns about how many works are selected. */
 	int estimate() {
 		int works = read((reports) -> (int) inHeap(reports).count());

@@ -1,6 +1,7 @@
 package io.omnipaxos.work.internal.state;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -31,6 +32,21 @@ public final class Children {
 		Parent link = child.parent;
 		Work parent = (link != null) ? table.works().get(link.id()) : null;
 		return (link != null && parent != null && parent.key.equals(link.key())) ? parent : null;
+	}
+
+	/**
+	 * Returns the works whose cancellation includes a work, beginning with its parent.
+	 */
+	public static List<String> ancestors(WorkTable table, String id) {
+		List<String> ancestors = new ArrayList<>();
+		String child = id;
+		Work above = parent(table, table.work(child));
+		while (above != null && !above.hasEnded() && above.children().contains(child)) {
+			child = Objects.requireNonNull(table.work(child).parent).id();
+			ancestors.add(child);
+			above = parent(table, above);
+		}
+		return ancestors;
 	}
 
 	public static boolean hasAnyInHeap(WorkTable table, Work parent) {
