@@ -24,10 +24,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IntrospectionTests {
 
 	private static final String STACKS = """
+			autoconfigure.internal.ProgressWatch: Spring does not tell which thread is creating a lazy bean
 			autoconfigure.internal.Surroundings: recognises a test, which must not use the real storage
 			autoconfigure.internal.TestPeers: recognises a node that a test starts by hand
 			cache.ClusterCache: Spring calls the same put for a miss and for an update
 			messaging.Broadcast: logs where a delivery has failed, without the message's data
+			node.internal.follow.WebStacks: tells a browser's listener from a task's, only to spare health a false alarm
 			node.internal.log.ReplicaEnd: reports where a thread holds up the stop
 			objects.internal.json.JsonFailures: copies an exception without the values that it quotes
 			objects.internal.shape.RedactedException: copies an exception without the values that it quotes
