@@ -78,7 +78,8 @@ record PropertyTable(List<Property> properties) {
 	/** A property is in the first group that matches the beginning of its name. */
 	private enum Group {
 
-		DISCOVERY("Cluster name and discovery", "cluster\\.(name|discovery|founders|voters|replace-after|machine)"),
+		DISCOVERY("Cluster name, discovery and format",
+				"cluster\\.(name|discovery|founders|voters|replace-after|machine|format-level)"),
 
 		STATIC("Fixed node IDs", "cluster|server|peer|config-file"),
 

@@ -21,12 +21,12 @@ public record OmniPaxosConfig(ClusterConfig cluster, ServerConfig server) {
 	/**
 	 * Reads a configuration file of the Rust library, as in its tutorial: the tables
 	 * {@code cluster_config} and {@code server_config} with that library's keys and
-	 * defaults. {@code logger_file_path} is accepted, but has no effect.
-	 * {@linkplain OmniPaxosNode#builder A node} has its own defaults for the timeouts.
+	 * defaults. {@code logger_file_path} is accepted, but has no effect. An unknown key
+	 * is ignored with a warning. {@linkplain OmniPaxosNode#builder A node} has its own
+	 * defaults for the timeouts.
 	 * @param file file in TOML
 	 * @return configuration, with default {@linkplain ServerConfig#limits() limits}
-	 * @throws ConfigFileException if the file can't be read, or contains an unknown key
-	 * or an invalid value
+	 * @throws ConfigFileException if the file can't be read, or contains an invalid value
 	 */
 	public static OmniPaxosConfig fromToml(Path file) {
 		return fromToml(file, ServerConfig::of);
@@ -37,8 +37,7 @@ public record OmniPaxosConfig(ClusterConfig cluster, ServerConfig server) {
 	 * @param file file in TOML
 	 * @param defaults defaults for settings that are not in the file
 	 * @return configuration
-	 * @throws ConfigFileException if the file can't be read, or contains an unknown key
-	 * or an invalid value
+	 * @throws ConfigFileException if the file can't be read, or contains an invalid value
 	 */
 	public static OmniPaxosConfig fromToml(Path file, Function<NodeId, ServerConfig> defaults) {
 		return TomlConfig.read(file, defaults);

@@ -22,9 +22,9 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * The store of the README, which also deletes and lists keys, and has faster reads.
- * Writes go to the log, and every node applies the decided entries to its own values. No
- * request occupies a thread while it waits for the cluster.
+ * A store like that of the README, which also deletes and lists keys, and has faster
+ * reads. Writes go to the log, and every node applies the decided entries to its own
+ * values. No request occupies a thread while it waits for the cluster.
  */
 @RestController
 class Store {
