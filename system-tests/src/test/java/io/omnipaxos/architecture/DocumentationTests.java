@@ -76,7 +76,7 @@ class DocumentationTests {
 
 	@Test
 	void theReadmeIsShort() {
-		assertThat(words(README)).isLessThanOrEqualTo(1_400);
+		assertThat(read(README).lines()).hasSizeLessThanOrEqualTo(150);
 	}
 
 	/** In zsh, the shell of macOS, they would be arguments. */
@@ -204,10 +204,6 @@ class DocumentationTests {
 			.filter((block) -> block.group(1).equals(language))
 			.map((block) -> block.group(2))
 			.toList();
-	}
-
-	private static int words(Path page) {
-		return read(page).strip().split("\\s+").length;
 	}
 
 	static String read(Path file) {
