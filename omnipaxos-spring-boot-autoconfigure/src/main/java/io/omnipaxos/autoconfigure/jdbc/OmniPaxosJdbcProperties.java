@@ -22,8 +22,8 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 
 	/**
 	 * Whether logs in an embedded H2 database sync their appends to a write-ahead
-	 * journal, which is up to three times as fast. After a crash, the file of H2 needs
-	 * the journals next to it.
+	 * journal, which is several times as fast. After a crash, the file of H2 needs the
+	 * journals next to it.
 	 */
 	private boolean journal;
 
