@@ -3,6 +3,7 @@ package io.omnipaxos.test.internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
@@ -21,7 +22,7 @@ public final class WebRequest {
 	public static <R> R run(Function<OutputStream, R> handler) throws IOException {
 		CompletableFuture<OutputStream> response = new CompletableFuture<>();
 		CompletableFuture<R> result = response.thenApply(handler);
-		HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		server.createContext("/", (exchange) -> {
 			try (exchange) {
 				exchange.sendResponseHeaders(200, 0);
@@ -29,7 +30,7 @@ public final class WebRequest {
 			}
 		});
 		server.start();
-		URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+		URI address = URI.create("http://localhost:" + server.getAddress().getPort());
 		try (InputStream body = address.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
 			body.readAllBytes();
 			return result.join();
