@@ -63,7 +63,8 @@ class ReleasedBucketsTests {
 			FileSystemUtils.copyRecursively(files.getPath("/"), this.directory);
 		}
 		return SpringApplication.run(Application.class, "--omnipaxos.server.pid=1", "--omnipaxos.cluster.nodes=1",
-				"--omnipaxos.storage.type=file", "--omnipaxos.storage.file.path=" + this.directory);
+				"--omnipaxos.storage.type=file", "--omnipaxos.storage.file.path=" + this.directory,
+				"--spring.main.web-application-type=none");
 	}
 
 	@EnableAutoConfiguration
