@@ -165,7 +165,8 @@ class ReleasedStorageTests {
 		builder.environment().put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
 		Process process = builder.start();
 		try {
-			assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("it ends").isTrue();
+			boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+			assertThat(ended).as("it ends, and has printed:%n%s", Files.readString(output)).isTrue();
 		}
 		finally {
 			process.descendants().forEach(ProcessHandle::destroyForcibly);
