@@ -20,9 +20,15 @@ class UpgradeIT {
 
 	private static final int SOME = 50;
 
-	/** Nodes 1 and 3 keep their logs in databases, and node 2 in files. */
+	/**
+	 * Nodes 1 and 3 keep their logs in databases, and node 2 in files. Without logs in a
+	 * database, the starter leaves H2's shutdown hook alone, which could then close the
+	 * database during a commit of the projection.
+	 */
 	private static final String[] BOTH_STORAGES = { "--type.1=jdbc", "--type.2=file", "--type.3=jdbc",
-			"--omnipaxos.storage.type=${type.${node}}", "--omnipaxos.storage.file.path=${kv.data-dir}/logs" };
+			"--omnipaxos.storage.type=${type.${node}}", "--omnipaxos.storage.file.path=${kv.data-dir}/logs",
+			"--spring.datasource.url=jdbc:h2:file:${kv.data-dir}/node-${node}${options.${node}:}",
+			"--options.2=;DB_CLOSE_ON_EXIT=FALSE" };
 
 	@Test
 	@Tag("full")
