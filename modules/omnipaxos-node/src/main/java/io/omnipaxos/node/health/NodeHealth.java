@@ -15,6 +15,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport.PeerConnection;
+import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.WriteBarrier;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.Participants;
@@ -50,6 +51,8 @@ public final class NodeHealth {
 
 	/** When logs were last found to wait for an upgrade, by their names. */
 	private final Map<String, Long> awaitedAt = new ConcurrentHashMap<>();
+
+	private final Map<String, PeerAbsence> absences = new ConcurrentHashMap<>();
 
 	private final LongSupplier clock;
 
@@ -157,6 +160,14 @@ public final class NodeHealth {
 		if (this.node.isAwaited(log.name())) {
 			return true;
 		}
+		Replica replica = (log instanceof DefaultReplicatedLog<?> own) ? own.replica() : null;
+		PeerAbsence absence = this.absences.computeIfAbsent(log.name(),
+				(name) -> new PeerAbsence(this.node.config().server().electionTickTimeout()));
+		return replica != null && absence.confirm(peersSeemToLack(log), replica.ticksTaken())
+				&& this.clock.getAsLong() - this.startedAt >= this.tolerance.toNanos();
+	}
+
+	private boolean peersSeemToLack(ReplicatedLog<?> log) {
 		if (!this.node.awaitedNodes(log.name()).isEmpty()) {
 			return false;
 		}
@@ -166,7 +177,7 @@ public final class NodeHealth {
 				|| (status.role() == Role.FOLLOWING && status.connectivity().leader());
 		LogHealth watch = this.logs.get(log.name());
 		boolean used = status.indexes().accepted() > 0 && (watch == null || watch.hasServed());
-		if (status.learner() || serves || used || this.clock.getAsLong() - this.startedAt < this.tolerance.toNanos()) {
+		if (status.learner() || serves || used) {
 			return false;
 		}
 		int without = peersWithout(log).size();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.omnipaxos.core.ServerConfig;
@@ -16,6 +17,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.internal.Writes;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.jspecify.annotations.Nullable;
@@ -81,11 +83,7 @@ class NewLogHealthTests {
 	/** Listeners that have waited with it are only down once it is no longer new. */
 	@Test
 	void itStaysNewForAMomentAfterItsStart() {
-		for (long pid : List.of(2L, 3L)) {
-			this.nodes.get(pid).stop(Duration.ZERO);
-			start(pid, OLD, ADDED);
-		}
-		assertThat(this.added.append("a")).succeedsWithin(Patience.LIMIT);
+		upgradeOthers();
 		await().until(() -> this.added.status().connectivity().leader());
 
 		assertThat(code()).isEqualTo(HealthCode.NEW_LOG);
@@ -93,6 +91,41 @@ class NewLogHealthTests {
 			passTolerance();
 			return code() == null;
 		});
+	}
+
+	/** A log misses ticks while it catches up, so idle logs find their peers first. */
+	@Test
+	void aLogThatIsBusyAfterARestartIsNotNew() {
+		upgradeOthers();
+		this.node.stop(Duration.ZERO);
+		this.network.isolate(new NodeId(1));
+		OmniPaxosNode restarted = start(1, OLD, ADDED);
+		DefaultReplicatedLog<String> busy = (DefaultReplicatedLog<String>) restarted.log(ADDED);
+		NodeHealth afterRestart = new NodeHealth(restarted, this.clock::get);
+		afterRestart.check();
+		Semaphore turn = new Semaphore(0);
+		busy.replica().command((core) -> turn.acquireUninterruptibly());
+		try {
+			await().until(turn::hasQueuedThreads);
+			this.network.healAll();
+			await().until(() -> afterRestart.reason(restarted.log(OLD)) == null);
+			passTolerance();
+			afterRestart.check();
+
+			assertThat(afterRestart.isUp()).isFalse();
+		}
+		finally {
+			turn.release();
+		}
+		await().until(afterRestart::isUp);
+	}
+
+	private void upgradeOthers() {
+		for (long pid : List.of(2L, 3L)) {
+			this.nodes.get(pid).stop(Duration.ZERO);
+			start(pid, OLD, ADDED);
+		}
+		assertThat(this.added.append("a")).succeedsWithin(Patience.LIMIT);
 	}
 
 	private void passTolerance() {

@@ -2,6 +2,7 @@ package io.omnipaxos.node.internal.log;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -30,6 +31,8 @@ final class Inputs {
 	private final AtomicInteger replacedIn = new AtomicInteger();
 
 	private final Abstention abstention = new Abstention();
+
+	private final AtomicLong ticksTaken = new AtomicLong();
 
 	private volatile Predicate<Envelope> admitted = (envelope) -> true;
 
@@ -97,8 +100,14 @@ final class Inputs {
 		boolean ticked = ticks > 0;
 		if (ticked) {
 			this.core.tick();
+			this.ticksTaken.addAndGet(ticks);
 		}
 		return ticked;
+	}
+
+	/** For any thread. */
+	long ticksTaken() {
+		return this.ticksTaken.get();
 	}
 
 	/**

@@ -157,6 +157,11 @@ public final class Replica {
 		}
 	}
 
+	/** Returns the ticks so far, without those during which the thread was busy. */
+	public long ticksTaken() {
+		return this.inputs.ticksTaken();
+	}
+
 	/** Returns the number of ticks until one has an effect. */
 	public int ticksUntilDue() {
 		return this.inbox.ticksUntilDue();
