@@ -86,7 +86,7 @@ class ListenersTests {
 	}
 
 	@Test
-	void afterTheStartOnlyAVisitorsListenerFailsUnreported() {
+	void afterTheStartOnlyAVisitorsWatchFailsUnreported() {
 		this.application.withUserConfiguration(LazyExport.class).run((context) -> {
 			ReplicatedLog<String> log = context.getBean(Words.class).log;
 			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
@@ -109,7 +109,7 @@ class ListenersTests {
 	}
 
 	private static Subscription failing(ReplicatedLog<String> log, String name) {
-		return log.follow(0, (entry) -> {
+		return log.watch(null, (entry, position) -> {
 			throw new IllegalStateException("gone");
 		}, FollowOptions.DEFAULT.named(name));
 	}

@@ -164,21 +164,21 @@ class PlainLogHealthTests {
 	}
 
 	@Test
-	void aFailedListenerOfARequestIsOnlyReportedIfItGetsQueries() throws IOException {
+	void aFailedExportIsReportedWhetherARequestOrATaskHasStartedIt() throws IOException {
 		this.health.includeNewListeners();
-		Subscription late = WebRequest.run((response) -> this.log.follow(0, PlainLogHealthTests::fail));
-		assertThat(late.ended()).failsWithin(Patience.LIMIT);
-		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
+		Subscription ofRequest = WebRequest.run((response) -> this.log.follow(0, PlainLogHealthTests::fail));
+		Subscription ofTask = followInTask(PlainLogHealthTests::fail);
+		assertThat(ofRequest.ended()).failsWithin(Patience.LIMIT);
+		assertThat(ofTask.ended()).failsWithin(Patience.LIMIT);
 
-		assertThat(late.read(() -> 1)).failsWithin(Patience.LIMIT);
-		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(1);
+		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(2);
 	}
 
 	@Test
-	void aFailedListenerOfATaskIsReportedUnlessItsClientHasLeft() throws IOException {
+	void aListenerWhoseClientHasLeftIsOnlyReportedIfItGetsQueries() throws IOException {
 		this.health.includeNewListeners();
 		OutputStream closed = WebRequest.run(Function.identity());
-		failInTask((entry) -> {
+		Subscription stream = followInTask((entry) -> {
 			try {
 				closed.write('x');
 			}
@@ -186,15 +186,15 @@ class PlainLogHealthTests {
 				throw new UncheckedIOException(ex);
 			}
 		});
+		assertThat(stream.ended()).failsWithin(Patience.LIMIT);
 		assertThat(PlainLogs.subscriptionsForHealth(this.log)).isEmpty();
 
-		failInTask(PlainLogHealthTests::fail);
+		assertThat(stream.read(() -> 1)).failsWithin(Patience.LIMIT);
 		assertThat(PlainLogs.subscriptionsForHealth(this.log)).hasSize(1);
 	}
 
-	private void failInTask(LogListener<String> listener) {
-		assertThat(CompletableFuture.supplyAsync(() -> this.log.follow(0, listener), DaemonThread::run).join().ended())
-			.failsWithin(Patience.LIMIT);
+	private Subscription followInTask(LogListener<String> listener) {
+		return CompletableFuture.supplyAsync(() -> this.log.follow(0, listener), DaemonThread::run).join();
 	}
 
 	@Test

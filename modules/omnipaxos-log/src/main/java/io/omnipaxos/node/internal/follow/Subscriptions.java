@@ -101,7 +101,7 @@ public final class Subscriptions<T> {
 		if (!mayBeOfClient || byMain || this.settingUp.getAsBoolean()) {
 			return Standing.SERVICE;
 		}
-		return (listener instanceof Watch<T> || WebStacks.includeCaller()) ? Standing.GUEST : Standing.TASK;
+		return (listener instanceof Watch<T>) ? Standing.GUEST : Standing.TASK;
 	}
 
 	/** The application has finished its start. */

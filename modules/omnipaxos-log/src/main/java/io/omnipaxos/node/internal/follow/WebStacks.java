@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Recognises a web server in a stack trace. Nothing else tells the listener of a browser
- * from one that a task has added, such as an export on the leader.
+ * Recognises a web server in the stack trace of a failure. Nothing else tells the
+ * listener of a browser from an export, because a request may have added either.
  */
 final class WebStacks {
 
@@ -18,11 +18,6 @@ final class WebStacks {
 	private static final int MAX_CAUSES = 16;
 
 	private WebStacks() {
-	}
-
-	static boolean includeCaller() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(WebStacks::isOfServer));
 	}
 
 	/** Returns whether a server has thrown a failure, or one of its causes. */
