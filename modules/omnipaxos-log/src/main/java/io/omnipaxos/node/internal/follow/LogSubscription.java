@@ -415,11 +415,15 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		boolean within = decided - position() <= limit;
 		if (!within && !this.tooFarBehind) {
-			logger.warn("{} is {} entries behind, and at most {} are kept for it. It will receive"
-					+ " a snapshot instead of compacted entries", this, decided - position(), limit);
+			logger.warn("{} is {} entries behind, and at most {} are kept for it. It may receive"
+					+ " a snapshot or a gap instead of compacted entries", this, decided - position(), limit);
 		}
 		this.tooFarBehind = !within;
 		return within;
+	}
+
+	boolean isTooFarBehind() {
+		return this.tooFarBehind;
 	}
 
 	String name() {

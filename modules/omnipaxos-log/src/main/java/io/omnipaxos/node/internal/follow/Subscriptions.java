@@ -212,6 +212,13 @@ public final class Subscriptions<T> {
 		return first;
 	}
 
+	/**
+	 * Returns whether {@link #keptFrom} has left out a listener that needs its entries.
+	 */
+	public boolean anyTooFarBehind() {
+		return this.open.stream().anyMatch(LogSubscription::isTooFarBehind);
+	}
+
 	/** Records that a subscription has ended, or was closed after its end. */
 	public synchronized void ended(LogSubscription<T> subscription) {
 		Set<String> gone = new HashSet<>(namesOfFailed());

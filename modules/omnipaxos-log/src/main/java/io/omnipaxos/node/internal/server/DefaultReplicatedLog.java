@@ -70,6 +70,9 @@ public final class DefaultReplicatedLog<T>
 
 	private final AtomicLong keptFrom = new AtomicLong(Long.MAX_VALUE);
 
+	/** The index from which a retention leaves the entries to listeners and copies. */
+	private volatile long neededFrom = Long.MAX_VALUE;
+
 	private final LogLife life = new LogLife();
 
 	private volatile BiPredicate<String, Boolean> sharedPauses = (name, paused) -> false;
@@ -147,7 +150,7 @@ public final class DefaultReplicatedLog<T>
 		Retention retention = retention();
 		if (retention != null) {
 			starting.compactions()
-				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.keptFrom.get()));
+				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.neededFrom));
 		}
 		synchronized (this.life) {
 			this.life.replica = starting;
@@ -368,7 +371,12 @@ public final class DefaultReplicatedLog<T>
 		if (now.connectivity().leader()) {
 			this.subscriptions.checkLength(this::readBarrier);
 		}
-		long from = now.full() ? Long.MAX_VALUE : this.subscriptions.keptFrom(now.indexes().decided(), limit);
+		long decided = now.indexes().decided();
+		long from = now.full() ? Long.MAX_VALUE : this.subscriptions.keptFrom(decided, limit);
+		// A projection seems too far behind until it has read its position, so it keeps
+		// the latest entries.
+		this.neededFrom = (!now.full() && this.subscriptions.anyTooFarBehind()) ? Math.min(from, decided - limit)
+				: from;
 		if (this.keptFrom.getAndSet(from) != from) {
 			running.command((core) -> core.keepFrom(from));
 		}
