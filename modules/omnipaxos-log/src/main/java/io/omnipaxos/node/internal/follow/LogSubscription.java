@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
@@ -89,6 +90,8 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final Carrier carrier;
 
+	private final SnapshotBudget snapshots;
+
 	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
 	/** Whether this node has had all entries of the log since the subscription began. */
@@ -103,8 +106,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Creates a subscription, which is to be started. */
 	LogSubscription(FollowedLog<T> log, long from, LogListener<T> listener, FollowOptions options, Standing standing,
-			WatchPool pool) {
+			WatchPool pool, SnapshotBudget snapshots) {
 		this.log = log;
+		this.snapshots = snapshots;
 		this.from = from;
 		this.standing = standing;
 		this.queried.set(options.isState());
@@ -197,10 +201,20 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		this.feed.answerReached(position());
 		Step step = this.feed.poll(position());
-		if (step != null) {
-			this.delivery.take(step);
+		return (step == null || tryTake(step)) && this.feed.hasStep(position());
+	}
+
+	/**
+	 * Only clients wait for room for a snapshot. The application has few watches, and one
+	 * that is retried could hold its room for hours.
+	 */
+	private boolean tryTake(Step step) {
+		LogIndexes indexes = view().indexes();
+		if (this.standing == Standing.GUEST && step instanceof Step.Stored && position() < indexes.compacted()) {
+			return this.snapshots.tryRun(this.carrier, indexes.snapshotSize(), () -> this.delivery.take(step));
 		}
-		return this.feed.hasStep(position());
+		this.delivery.take(step);
+		return true;
 	}
 
 	/** Takes steps, and finishes the subscription if it has failed or ended. */
@@ -269,6 +283,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private void finish(RuntimeException reason) {
 		this.feed.end(reason);
+		this.snapshots.forget(this.carrier);
 		this.feed.failWaiters(Objects.requireNonNull(this.feed.ended()));
 		this.log.onEnd().accept(this);
 		failure().ifPresentOrElse(this.finished::completeExceptionally, () -> this.finished.complete(null));

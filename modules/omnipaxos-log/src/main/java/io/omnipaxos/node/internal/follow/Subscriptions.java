@@ -57,6 +57,8 @@ public final class Subscriptions<T> {
 
 	private final WatchPool pool;
 
+	private final SnapshotBudget snapshots = new SnapshotBudget();
+
 	/** The thread that starts the application. */
 	private final Thread main = Thread.currentThread();
 
@@ -80,7 +82,7 @@ public final class Subscriptions<T> {
 	public synchronized LogSubscription<T> add(FollowedLog<T> log, long from, LogListener<T> listener,
 			FollowOptions options) {
 		LogSubscription<T> subscription = new LogSubscription<>(log, from, listener, options,
-				standingOf(from, listener, options), this.pool);
+				standingOf(from, listener, options), this.pool, this.snapshots);
 		this.open.add(subscription);
 		this.names.merge(subscription.name(), 1, Integer::sum);
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
