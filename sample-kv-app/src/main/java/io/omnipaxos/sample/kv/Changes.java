@@ -3,6 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.ReplicatedLog;
@@ -38,7 +39,8 @@ class Changes {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	@GetMapping("/changes")
 	SseEmitter changes(@RequestHeader(name = "Last-Event-ID", defaultValue = "") String last) {
-		SseEmitter stream = new SseEmitter(STREAM_MILLIS);
+		// Its own timeout would block a thread of the server if the client does not read.
+		SseEmitter stream = new SseEmitter(0L);
 		Subscription watch = this.log.watch(last, (entry, position) -> stream.send(event(entry).id(position)));
 		this.watches.add(watch);
 		watch.reached(0).thenRun(() -> sendHeaders(stream));
@@ -51,7 +53,7 @@ class Changes {
 				stream.complete();
 			}
 		});
-		stream.onTimeout(stream::complete);
+		watch.ended().completeOnTimeout(null, STREAM_MILLIS, TimeUnit.MILLISECONDS).thenRun(watch::close);
 		stream.onCompletion(watch::close);
 		return stream;
 	}
