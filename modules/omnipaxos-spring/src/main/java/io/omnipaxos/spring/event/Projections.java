@@ -175,7 +175,8 @@ public final class Projections implements SmartLifecycle {
 	 * before this call. A query in a transaction that begins afterwards is linearizable.
 	 * Blocks the caller, and may be called by any number of threads.
 	 * @param projection {@linkplain Projection#name() name} of the projection
-	 * @param timeout longest wait
+	 * @param timeout longest wait for the majority and the projection. The first calls
+	 * after a start may also wait for a connection of the pool
 	 * @throws NoQuorumException if this node does not reach a majority in time
 	 * @throws SubscriptionEndedException if the projection is not running, lacks its
 	 * first events, or does not catch up in time. The message has the reason
