@@ -71,25 +71,6 @@ class RetentionTests {
 		}
 	}
 
-	/** A projection is at index 0 until its database has told it where to continue. */
-	@Test
-	void theLatestEntriesAreKeptForAListenerThatSeemsTooFarBehind() {
-		try (TestCluster cluster = TestCluster.of(1)
-			.building((builder) -> builder.retain("texts", RETAINED).keepForListeners(200))
-			.start()) {
-			ReplicatedLog<String> log = cluster.log(N1);
-			log.watch("", new RecordingWatcher(), FollowOptions.DEFAULT.named("export").keepingEntries());
-			log.pause("export");
-			append(log, 1000);
-			await().until(() -> log.indexes().compacted() > 0);
-			await().until(() -> {
-				resultOf(log.snapshot(true));
-				return log.indexes().compacted() >= 800;
-			});
-			assertThat(log.indexes().compacted()).isEqualTo(800);
-		}
-	}
-
 	@Test
 	void aSnapshotDoesNotExpireWithItsSnapshotter() {
 		try (TestCluster cluster = retaining(1).with(TextSnapshotter.type()).start()) {

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.FollowOptions;
+import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.BeanClasses;
@@ -154,7 +156,8 @@ public final class Projections implements SmartLifecycle {
 	private <T> Source follow(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
 			FollowOptions options) {
 		LogEvents<T> entries = new LogEvents<>(log, settings, methods, positions, this.guard);
-		return add(settings, entries, log.follow(0, entries, options), positions);
+		LogListener<T> listener = PlainLogs.resuming(entries, entries.projector()::checkpoint);
+		return add(settings, entries, log.follow(0, listener, options), positions);
 	}
 
 	private Source add(Projection settings, Source source, Subscription subscription, Positions positions) {

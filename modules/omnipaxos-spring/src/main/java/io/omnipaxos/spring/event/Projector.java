@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.event;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 import io.omnipaxos.node.AttemptsExhaustedException;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
@@ -48,6 +49,8 @@ final class Projector {
 	/** Position in the table, or {@code null} while it is not known. */
 	private @Nullable Position position;
 
+	private volatile OptionalLong checkpoint = OptionalLong.empty();
+
 	/**
 	 * Whether this object has moved the position, which proves that it was in this log.
 	 */
@@ -77,6 +80,14 @@ final class Projector {
 		this.owner = source.owner();
 		this.standby = new Standby(() -> source.log().indexes().decided());
 		this.gap = new Gap(positions, this.owner);
+	}
+
+	/**
+	 * Returns the index that the table had when the projection last began. For any
+	 * thread.
+	 */
+	OptionalLong checkpoint() {
+		return this.checkpoint;
 	}
 
 	Gap gap() {
@@ -130,6 +141,7 @@ final class Projector {
 
 	private Position begin() {
 		Position found = this.positions.read(this.owner);
+		this.checkpoint = OptionalLong.of(found.index());
 		if (takesAllKept(found)) {
 			return this.source.isComplete() ? found : startOver(found, needsAll(found) ? MISSED : null);
 		}

@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.event;
 
+import java.time.Duration;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -15,6 +16,7 @@ import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +28,8 @@ import static org.awaitility.Awaitility.await;
 /** A projection that lacks entries only continues when an operator says so. */
 @Tag("full")
 class RetainedProjectionTests {
+
+	private static final int KEPT = 400;
 
 	private final StorageFactory storage = new MemoryStorageFactory();
 
@@ -56,6 +60,38 @@ class RetainedProjectionTests {
 		}
 	}
 
+	@Test
+	void aBacklogIsKeptWhileThePositionIsUnreadableAfterARestart() {
+		try (ProjectingApplication restarted = restartWithoutPositions()) {
+			order(restarted, 2 * KEPT, 3 * KEPT);
+			await().during(Duration.ofMillis(500)).until(() -> restarted.orders().indexes().compacted() <= 2 * KEPT);
+
+			this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN hidden TO name");
+			restarted.bean(Projections.class).catchUp("rows", Patience.LIMIT);
+			assertThat(rows()).isEqualTo(3 * KEPT);
+		}
+	}
+
+	@Test
+	void nothingIsKeptOnceTheLogHasGrownByMoreThanTheLimitSinceThatRestart() {
+		try (ProjectingApplication restarted = restartWithoutPositions()) {
+			order(restarted, 2 * KEPT, 4 * KEPT);
+			await().until(() -> restarted.orders().indexes().compacted() > 3 * KEPT);
+		}
+	}
+
+	private ProjectingApplication restartWithoutPositions() {
+		EntryType<Order> type = EntryType.of(Order.class);
+		try (ProjectingApplication first = start(type, Rows.class)) {
+			for (int from = 0; from < 2 * KEPT; from += KEPT) {
+				order(first, from, from + KEPT);
+				first.bean(Projections.class).catchUp("rows", Patience.LIMIT);
+			}
+		}
+		this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN name TO hidden");
+		return start(type, Rows.class);
+	}
+
 	private int rows() {
 		return this.tables.queryForList("SELECT seat FROM ticket").size();
 	}
@@ -73,6 +109,7 @@ class RetainedProjectionTests {
 			.log(Seats.TYPE.log())
 			.log(type)
 			.retain(type.name(), 10)
+			.keepForListeners(KEPT)
 			.build();
 		ProjectingApplication application = new ProjectingApplication(node, this.database, beans);
 		node.start();

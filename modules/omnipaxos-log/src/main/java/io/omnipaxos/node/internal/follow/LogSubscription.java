@@ -78,7 +78,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final CurrentCall call = new CurrentCall();
 
-	private volatile boolean tooFarBehind;
+	private final KeptEntries kept;
 
 	private final Lateness lateness = new Lateness(this::position);
 
@@ -113,6 +113,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.standing = standing;
 		this.queried.set(options.isState());
 		this.options = options;
+		this.kept = new KeptEntries(this, listener);
 		this.state = (listener instanceof PieceListener<T> pieces) ? pieces : null;
 		this.followingState = listener instanceof StateFollower<T>;
 		this.watch = listener instanceof Watch<T>;
@@ -139,6 +140,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	 */
 	void start(ReplicaView view) {
 		this.source = view;
+		this.kept.start(view.indexes().accepted());
 		if (view.isStopped()) {
 			stopped(view.stoppedException());
 		}
@@ -423,22 +425,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.log.onEnd().accept(this);
 	}
 
-	/** Returns whether entries are kept for the listener, and says when no longer. */
-	boolean keepsEntries(long decided, long limit) {
-		if (!this.options.isKeepingEntries()) {
-			return false;
-		}
-		boolean within = decided - position() <= limit;
-		if (!within && !this.tooFarBehind) {
-			logger.warn("{} is {} entries behind, and at most {} are kept for it. It may receive"
-					+ " a snapshot or a gap instead of compacted entries", this, decided - position(), limit);
-		}
-		this.tooFarBehind = !within;
-		return within;
-	}
-
-	boolean isTooFarBehind() {
-		return this.tooFarBehind;
+	/** Returns the first index to keep for the listener, or {@link Long#MAX_VALUE}. */
+	long keptFrom(long decided, long limit) {
+		return this.options.isKeepingEntries() ? this.kept.from(decided, limit) : Long.MAX_VALUE;
 	}
 
 	String name() {

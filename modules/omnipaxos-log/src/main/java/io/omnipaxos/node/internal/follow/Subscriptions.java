@@ -207,18 +207,9 @@ public final class Subscriptions<T> {
 	public long keptFrom(long decided, long limit) {
 		long first = (this.copies.get() > 0) ? 0 : Long.MAX_VALUE;
 		for (LogSubscription<T> subscription : this.open) {
-			if (subscription.keepsEntries(decided, limit)) {
-				first = Math.min(first, subscription.position());
-			}
+			first = Math.min(first, subscription.keptFrom(decided, limit));
 		}
 		return first;
-	}
-
-	/**
-	 * Returns whether {@link #keptFrom} has left out a listener that needs its entries.
-	 */
-	public boolean anyTooFarBehind() {
-		return this.open.stream().anyMatch(LogSubscription::isTooFarBehind);
 	}
 
 	/** Records that a subscription has ended, or was closed after its end. */

@@ -70,9 +70,6 @@ public final class DefaultReplicatedLog<T>
 
 	private final AtomicLong keptFrom = new AtomicLong(Long.MAX_VALUE);
 
-	/** The index from which a retention leaves the entries to listeners and copies. */
-	private volatile long neededFrom = Long.MAX_VALUE;
-
 	private final LogLife life = new LogLife();
 
 	private volatile BiPredicate<String, Boolean> sharedPauses = (name, paused) -> false;
@@ -150,7 +147,7 @@ public final class DefaultReplicatedLog<T>
 		Retention retention = retention();
 		if (retention != null) {
 			starting.compactions()
-				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.neededFrom));
+				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.keptFrom.get()));
 		}
 		synchronized (this.life) {
 			this.life.replica = starting;
@@ -371,12 +368,7 @@ public final class DefaultReplicatedLog<T>
 		if (now.connectivity().leader()) {
 			this.subscriptions.checkLength(this::readBarrier);
 		}
-		long decided = now.indexes().decided();
-		long from = now.full() ? Long.MAX_VALUE : this.subscriptions.keptFrom(decided, limit);
-		// A projection seems too far behind until it has read its position, so it keeps
-		// the latest entries.
-		this.neededFrom = (!now.full() && this.subscriptions.anyTooFarBehind()) ? Math.min(from, decided - limit)
-				: from;
+		long from = now.full() ? Long.MAX_VALUE : this.subscriptions.keptFrom(now.indexes().decided(), limit);
 		if (this.keptFrom.getAndSet(from) != from) {
 			running.command((core) -> core.keepFrom(from));
 		}

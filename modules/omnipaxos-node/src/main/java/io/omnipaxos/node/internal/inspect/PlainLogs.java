@@ -1,10 +1,14 @@
 package io.omnipaxos.node.internal.inspect;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
+import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.internal.follow.ResumingListener;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 
 /**
@@ -30,6 +34,11 @@ public final class PlainLogs {
 		if (log instanceof DefaultReplicatedLog<?> own) {
 			own.followers().ownIf(settingUp);
 		}
+	}
+
+	/** Returns a {@link ResumingListener}. */
+	public static <T> LogListener<T> resuming(LogListener<T> listener, Supplier<OptionalLong> checkpoint) {
+		return new ResumingListener<>(listener, checkpoint);
 	}
 
 	/** Returns its subscriptions, without those of clients that have ended. */

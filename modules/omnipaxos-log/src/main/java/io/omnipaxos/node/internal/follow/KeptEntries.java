@@ -1,0 +1,61 @@
+package io.omnipaxos.node.internal.follow;
+
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+import io.omnipaxos.node.LogListener;
+import io.omnipaxos.node.Subscription;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides which entries a log keeps for a listener that needs each of them. */
+final class KeptEntries {
+
+	private static final Logger logger = LoggerFactory.getLogger(LogSubscription.class);
+
+	private final Subscription subscription;
+
+	private final Supplier<OptionalLong> checkpoint;
+
+	/**
+	 * The length of the log at the start, beyond which this node has stored no
+	 * checkpoint.
+	 */
+	private volatile long initialLength;
+
+	private volatile boolean tooFarBehind;
+
+	KeptEntries(Subscription subscription, LogListener<?> listener) {
+		this.subscription = subscription;
+		this.checkpoint = (listener instanceof ResumingListener<?> resuming) ? resuming.checkpoint()
+				: () -> OptionalLong.of(0);
+	}
+
+	void start(long length) {
+		this.initialLength = length;
+	}
+
+	/**
+	 * Returns the first index to keep, or {@link Long#MAX_VALUE} if the listener is more
+	 * than a limit behind.
+	 */
+	long from(long decided, long limit) {
+		long earliest = decided - limit;
+		long needed = this.subscription.position();
+		if (needed < earliest) {
+			// Until a checkpoint is read, it may be at any index that is still within the
+			// limit.
+			needed = Math.max(needed, this.checkpoint.get().orElse(Math.min(earliest, this.initialLength)));
+		}
+		boolean within = needed >= earliest;
+		if (!within && !this.tooFarBehind) {
+			logger.warn(
+					"{} is {} entries behind, and at most {} are kept for it. It will receive"
+							+ " a snapshot or a gap instead of compacted entries",
+					this.subscription, decided - needed, limit);
+		}
+		this.tooFarBehind = !within;
+		return within ? needed : Long.MAX_VALUE;
+	}
+
+}
