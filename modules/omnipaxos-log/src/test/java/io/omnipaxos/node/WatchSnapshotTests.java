@@ -6,8 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-import io.omnipaxos.core.LogEntry;
-import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +35,7 @@ class WatchSnapshotTests {
 		long fitting = Runtime.getRuntime().maxMemory() / 32 / this.log.indexes().snapshotSize();
 		AtomicInteger held = new AtomicInteger();
 		for (int client = 0; client < fitting; client++) {
-			watchAsClient("", (entry, position) -> {
+			this.log.watch("", (entry, position) -> {
 				held.incrementAndGet();
 				this.released.join();
 			});
@@ -68,24 +66,21 @@ class WatchSnapshotTests {
 	}
 
 	@Test
-	void neitherEntriesNorTheWatchesOfTheApplicationWait() {
-		Subscription current = watchAsClient(this.log.position(ENTRIES), new RecordingWatcher());
+	void neitherEntriesNorWatchesWithRetriesWait() {
+		Subscription current = this.log.watch(this.log.position(ENTRIES), new RecordingWatcher());
+		Subscription retried = this.log.watch("", new RecordingWatcher(), FollowOptions.DEFAULT.retrying());
 		resultOf(this.log.append("a"));
 
 		assertThat(current.reached(ENTRIES + 1)).succeedsWithin(Patience.LIMIT);
-		assertThat(RecordingWatcher.of(this.log, "").entries).first().isInstanceOf(LogEntry.Snapshotted.class);
+		assertThat(retried.reached(ENTRIES + 1)).succeedsWithin(Patience.LIMIT);
 	}
 
 	private Subscription waitingClient() {
-		Subscription watch = watchAsClient("", (entry, position) -> assertThat(this.released).isDone());
+		Subscription watch = this.log.watch("", (entry, position) -> assertThat(this.released).isDone());
 		// The first answer may precede the watch's first step.
 		resultOf(watch.reached(0));
 		assertThat(resultOf(watch.reached(0))).isZero();
 		return watch;
-	}
-
-	private Subscription watchAsClient(String position, Watcher<String> watcher) {
-		return resultOf(CompletableFuture.supplyAsync(() -> this.log.watch(position, watcher), DaemonThread::run));
 	}
 
 }

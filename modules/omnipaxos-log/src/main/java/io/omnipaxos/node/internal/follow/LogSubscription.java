@@ -206,13 +206,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		return (step == null || tryTake(step)) && this.feed.hasStep(position());
 	}
 
-	/**
-	 * Only clients wait for room for a snapshot. The application has few watches, and one
-	 * that is retried could hold its room for hours.
-	 */
+	/** A watch with retries is outside the budget, which it could hold for hours. */
 	private boolean tryTake(Step step) {
 		LogIndexes indexes = view().indexes();
-		if (this.standing == Standing.GUEST && step instanceof Step.Stored && position() < indexes.compacted()) {
+		if (this.options.firstPause() == null && step instanceof Step.Stored && position() < indexes.compacted()) {
 			return this.snapshots.tryRun(this.carrier, indexes.snapshotSize(), () -> this.delivery.take(step));
 		}
 		this.delivery.take(step);
