@@ -14,7 +14,7 @@ import io.omnipaxos.node.LogListener;
  * @param target the listener
  * @param checkpoint tells any thread where the listener resumes, once it has read that
  */
-public record ResumingListener<T>(LogListener<T> target, Supplier<OptionalLong> checkpoint) implements LogListener<T> {
+record ResumingListener<T>(LogListener<T> target, Supplier<OptionalLong> checkpoint) implements LogListener<T> {
 
 	@Override
 	public void onEntry(LogEntry<T> entry) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,6 +77,11 @@ public final class Subscriptions<T> {
 		// The class name of a lambda is that of its enclosing class, with a suffix.
 		String type = listener.getClass().getName().replaceAll("\\$\\$Lambda.*", "");
 		return (options.name() != null) ? options : options.named(type.substring(type.lastIndexOf('.') + 1));
+	}
+
+	/** Returns a {@link ResumingListener}. */
+	public static <T> LogListener<T> resuming(LogListener<T> listener, Supplier<OptionalLong> checkpoint) {
+		return new ResumingListener<>(listener, checkpoint);
 	}
 
 	/** Adds a subscription, which is to be started. */

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
-import io.omnipaxos.node.internal.follow.ResumingListener;
+import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 
 /**
@@ -36,9 +36,9 @@ public final class PlainLogs {
 		}
 	}
 
-	/** Returns a {@link ResumingListener}. */
+	/** Lets a log count the entries that it keeps for a listener from a checkpoint. */
 	public static <T> LogListener<T> resuming(LogListener<T> listener, Supplier<OptionalLong> checkpoint) {
-		return new ResumingListener<>(listener, checkpoint);
+		return Subscriptions.resuming(listener, checkpoint);
 	}
 
 	/** Returns its subscriptions, without those of clients that have ended. */
