@@ -83,7 +83,7 @@ final class Projector {
 	}
 
 	/**
-	 * Returns the index that the table had when the projection last began. For any
+	 * Returns the index at which the projection last began or started over. For any
 	 * thread.
 	 */
 	OptionalLong checkpoint() {
@@ -109,6 +109,7 @@ final class Projector {
 		}
 		known = begin();
 		this.position = known;
+		this.checkpoint = OptionalLong.of(known.index());
 		return known.index();
 	}
 
@@ -250,6 +251,7 @@ final class Projector {
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
+		this.checkpoint = OptionalLong.of(copy.next());
 		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
 			boolean done = this.methods.startOver(copy.state(),

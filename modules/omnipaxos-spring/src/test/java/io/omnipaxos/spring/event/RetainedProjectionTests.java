@@ -1,7 +1,10 @@
 package io.omnipaxos.spring.event;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -10,9 +13,11 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.EntryType;
+import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
+import io.omnipaxos.spring.event.ProjectingApplication.Orders;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.Tag;
@@ -63,12 +68,7 @@ class RetainedProjectionTests {
 	@Test
 	void aBacklogIsKeptWhileThePositionIsUnreadableAfterARestart() {
 		try (ProjectingApplication restarted = restartWithoutPositions()) {
-			order(restarted, 2 * KEPT, 3 * KEPT);
-			await().during(Duration.ofMillis(500)).until(() -> restarted.orders().indexes().compacted() <= 2 * KEPT);
-
-			this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN hidden TO name");
-			restarted.bean(Projections.class).catchUp("rows", Patience.LIMIT);
-			assertThat(rows()).isEqualTo(3 * KEPT);
+			assertKeepsBacklog(restarted);
 		}
 	}
 
@@ -76,20 +76,77 @@ class RetainedProjectionTests {
 	void nothingIsKeptOnceTheLogHasGrownByMoreThanTheLimitSinceThatRestart() {
 		try (ProjectingApplication restarted = restartWithoutPositions()) {
 			order(restarted, 2 * KEPT, 4 * KEPT);
-			await().until(() -> restarted.orders().indexes().compacted() > 3 * KEPT);
+			// The node may have learned the length of the log only after these entries.
+			await().until(() -> {
+				order(restarted, 0, KEPT / 10);
+				return restarted.orders().indexes();
+			}, (indexes) -> indexes.decided() - indexes.compacted() < KEPT);
+		}
+	}
+
+	@Test
+	void aBacklogIsAlsoKeptOnANodeThatRestartsWithAnEmptyLog() {
+		LocalNetwork network = new LocalNetwork();
+		try (ProjectingApplication peer = startInMemory(network, 2);
+				ProjectingApplication other = startInMemory(network, 3)) {
+			try (ProjectingApplication first = startInMemory(network, 1, Rows.class)) {
+				projectAndHidePositions(first);
+			}
+			try (ProjectingApplication restarted = startInMemory(network, 1, Rows.class)) {
+				await().until(() -> Stream.of(restarted, peer, other)
+					.allMatch((node) -> node.orders().indexes().decided() >= 2 * KEPT));
+				assertKeepsBacklog(restarted);
+			}
+		}
+	}
+
+	@Test
+	void theEntriesAfterASnapshotAreKeptWhileItFillsTheTables() {
+		try (ProjectingApplication without = start(ProjectingApplication.ORDERS)) {
+			order(without, 0, 2 * KEPT);
+			without.orders().snapshot(true).join();
+		}
+		try (ProjectingApplication late = start(ProjectingApplication.ORDERS, SlowFill.class)) {
+			SlowFill projection = late.bean(SlowFill.class);
+			try {
+				// The log learns at its next tick what it has to keep.
+				await().during(Duration.ofMillis(500)).until(() -> projection.fills.get() == 1);
+				order(late, 0, KEPT / 2);
+				late.orders().snapshot(true).join();
+			}
+			finally {
+				projection.released.complete(true);
+			}
+			late.bean(Projections.class).catchUp("slow", Patience.LIMIT);
+			assertThat(projection.fills).hasValue(1);
+			assertThat(projection.ordered).hasValue(2 * KEPT + KEPT / 2);
 		}
 	}
 
 	private ProjectingApplication restartWithoutPositions() {
 		EntryType<Order> type = EntryType.of(Order.class);
 		try (ProjectingApplication first = start(type, Rows.class)) {
-			for (int from = 0; from < 2 * KEPT; from += KEPT) {
-				order(first, from, from + KEPT);
-				first.bean(Projections.class).catchUp("rows", Patience.LIMIT);
-			}
+			projectAndHidePositions(first);
+		}
+		return start(type, Rows.class);
+	}
+
+	private void projectAndHidePositions(ProjectingApplication application) {
+		for (int from = 0; from < 2 * KEPT; from += KEPT) {
+			order(application, from, from + KEPT);
+			application.bean(Projections.class).catchUp("rows", Patience.LIMIT);
 		}
 		this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN name TO hidden");
-		return start(type, Rows.class);
+	}
+
+	private void assertKeepsBacklog(ProjectingApplication restarted) {
+		int total = 2 * KEPT + KEPT / 2;
+		order(restarted, 2 * KEPT, total);
+		await().during(Duration.ofMillis(500)).until(() -> restarted.orders().indexes().compacted() <= 2 * KEPT);
+
+		this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN hidden TO name");
+		restarted.bean(Projections.class).catchUp("rows", Patience.LIMIT);
+		assertThat(rows()).isEqualTo(total);
 	}
 
 	private int rows() {
@@ -102,18 +159,53 @@ class RetainedProjectionTests {
 			.join();
 	}
 
+	private ProjectingApplication startInMemory(LocalNetwork network, long pid, Class<?>... beans) {
+		OmniPaxosConfig config = new OmniPaxosConfig(ClusterConfig.of(1, 1, 2, 3), Timings.server(new NodeId(pid)));
+		// The peers retain everything, so that a busy machine can't make node 1 miss
+		// entries.
+		int retained = (pid == 1) ? 10 : 3 * KEPT;
+		return start(OmniPaxosNode.builder(config).storage(new MemoryStorageFactory()).transport(network.transport()),
+				EntryType.of(Order.class), retained, beans);
+	}
+
 	private ProjectingApplication start(EntryType<Order> type, Class<?>... beans) {
-		OmniPaxosNode node = OmniPaxosNode
-			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1), Timings.server(new NodeId(1))))
-			.storage(this.storage)
-			.log(Seats.TYPE.log())
+		OmniPaxosConfig config = new OmniPaxosConfig(ClusterConfig.of(1, 1), Timings.server(new NodeId(1)));
+		return start(OmniPaxosNode.builder(config).storage(this.storage), type, 10, beans);
+	}
+
+	private ProjectingApplication start(OmniPaxosNode.Builder builder, EntryType<Order> type, int retained,
+			Class<?>... beans) {
+		OmniPaxosNode node = builder.log(Seats.TYPE.log())
 			.log(type)
-			.retain(type.name(), 10)
+			.retain(type.name(), retained)
 			.keepForListeners(KEPT)
 			.build();
 		ProjectingApplication application = new ProjectingApplication(node, this.database, beans);
 		node.start();
 		return application;
+	}
+
+	@Projection(name = "slow")
+	static class SlowFill {
+
+		final AtomicInteger fills = new AtomicInteger();
+
+		final AtomicInteger ordered = new AtomicInteger();
+
+		final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+		@StartOver
+		void fill(Orders snapshot) {
+			this.ordered.set(snapshot.counts().values().stream().mapToInt(Integer::intValue).sum());
+			this.fills.incrementAndGet();
+			this.released.join();
+		}
+
+		@OnEvents
+		void on(Order order) {
+			this.ordered.addAndGet(order.count());
+		}
+
 	}
 
 	@Projection(name = "rows")

@@ -18,10 +18,10 @@ final class KeptEntries {
 	private final Supplier<OptionalLong> checkpoint;
 
 	/**
-	 * The length of the log at the start, beyond which this node has stored no
-	 * checkpoint.
+	 * The length of the cluster's log soon after the start, beyond which this node has
+	 * stored no checkpoint. The node's own log does not tell, because it may start empty.
 	 */
-	private volatile long initialLength;
+	private volatile long initialLength = Long.MAX_VALUE;
 
 	private volatile boolean tooFarBehind;
 
@@ -31,7 +31,11 @@ final class KeptEntries {
 				: () -> OptionalLong.of(0);
 	}
 
-	void start(long length) {
+	boolean needsLength() {
+		return this.checkpoint.get().isEmpty();
+	}
+
+	void logHas(long length) {
 		this.initialLength = length;
 	}
 

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Tells subscriptions that begin beyond this node's entries how long the log really is.
- * Either the node lags, or their index is of another history. Thread-safe.
+ * Tells subscriptions that may begin beyond this node's entries how long the log really
+ * is. Either the node lags, or their index is of another history. Thread-safe.
  */
 final class LengthCheck {
 

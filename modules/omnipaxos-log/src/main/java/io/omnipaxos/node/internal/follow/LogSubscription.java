@@ -140,7 +140,6 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	 */
 	void start(ReplicaView view) {
 		this.source = view;
-		this.kept.start(view.indexes().accepted());
 		if (view.isStopped()) {
 			stopped(view.stoppedException());
 		}
@@ -161,13 +160,18 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		finish(reason);
 	}
 
+	boolean needsLength(ReplicaView view) {
+		return isAheadOf(view) || this.kept.needsLength();
+	}
+
 	/** Returns whether the listener wants an index that this node has not reached. */
-	boolean isAheadOf(ReplicaView view) {
+	private boolean isAheadOf(ReplicaView view) {
 		return !this.followingState && this.from > view.indexes().decided();
 	}
 
 	/** Takes the length that the log had at some time after the subscription began. */
 	void logHas(long length) {
+		this.kept.logHas(length);
 		this.caughtUp = true;
 		this.carrier.wake();
 		if (this.from > length && !this.watch) {

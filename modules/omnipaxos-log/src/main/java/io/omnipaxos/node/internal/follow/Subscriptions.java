@@ -123,13 +123,13 @@ public final class Subscriptions<T> {
 	}
 
 	public void start(LogSubscription<T> subscription, ReplicaView view) {
-		if (subscription.isAheadOf(view)) {
+		if (subscription.needsLength(view)) {
 			this.lengthCheck.add(subscription);
 		}
 		subscription.start(view);
 	}
 
-	/** Checks the subscriptions that begin beyond this node's entries. Needs a leader. */
+	/** Runs the {@link LengthCheck}. Needs a leader. */
 	public void checkLength(Supplier<CompletableFuture<Long>> barriers) {
 		this.lengthCheck.tick(barriers);
 	}
