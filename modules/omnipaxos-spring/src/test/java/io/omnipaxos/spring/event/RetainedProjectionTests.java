@@ -68,7 +68,7 @@ class RetainedProjectionTests {
 	@Test
 	void aBacklogIsKeptWhileThePositionIsUnreadableAfterARestart() {
 		try (ProjectingApplication restarted = restartWithoutPositions()) {
-			assertKeepsBacklog(restarted);
+			assertKeepsBacklog(restarted, KEPT);
 		}
 	}
 
@@ -95,7 +95,8 @@ class RetainedProjectionTests {
 			try (ProjectingApplication restarted = startInMemory(network, 1, Rows.class)) {
 				await().until(() -> Stream.of(restarted, peer, other)
 					.allMatch((node) -> node.orders().indexes().decided() >= 2 * KEPT));
-				assertKeepsBacklog(restarted);
+				// Joining again adds entries, which count towards the limit.
+				assertKeepsBacklog(restarted, KEPT / 2);
 			}
 		}
 	}
@@ -139,8 +140,8 @@ class RetainedProjectionTests {
 		this.tables.execute("ALTER TABLE omnipaxos_projection RENAME COLUMN name TO hidden");
 	}
 
-	private void assertKeepsBacklog(ProjectingApplication restarted) {
-		int total = 2 * KEPT + KEPT / 2;
+	private void assertKeepsBacklog(ProjectingApplication restarted, int backlog) {
+		int total = 2 * KEPT + backlog;
 		order(restarted, 2 * KEPT, total);
 		await().during(Duration.ofMillis(500)).until(() -> restarted.orders().indexes().compacted() <= 2 * KEPT);
 
