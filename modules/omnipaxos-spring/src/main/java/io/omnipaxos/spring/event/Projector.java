@@ -251,7 +251,10 @@ final class Projector {
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
-		this.checkpoint = OptionalLong.of(copy.next());
+		// Without retention, the storage may have no room for the entries of a slow fill.
+		if (this.source.hasRetention()) {
+			this.checkpoint = OptionalLong.of(copy.next());
+		}
 		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
 			boolean done = this.methods.startOver(copy.state(),

@@ -101,13 +101,14 @@ class RetainedProjectionTests {
 		}
 	}
 
-	@Test
-	void theEntriesAfterASnapshotAreKeptWhileItFillsTheTables() {
-		try (ProjectingApplication without = start(ProjectingApplication.ORDERS)) {
+	@ParameterizedTest
+	@CsvSource({ "10, 1", "0, 2" })
+	void onlyALogWithRetentionKeepsEntriesWhileASnapshotFillsTheTables(int retained, int fills) {
+		try (ProjectingApplication without = start(ProjectingApplication.ORDERS, retained)) {
 			order(without, 0, 2 * KEPT);
 			without.orders().snapshot(true).join();
 		}
-		try (ProjectingApplication late = start(ProjectingApplication.ORDERS, SlowFill.class)) {
+		try (ProjectingApplication late = start(ProjectingApplication.ORDERS, retained, SlowFill.class)) {
 			SlowFill projection = late.bean(SlowFill.class);
 			try {
 				// The log learns at its next tick what it has to keep.
@@ -119,7 +120,7 @@ class RetainedProjectionTests {
 				projection.released.complete(true);
 			}
 			late.bean(Projections.class).catchUp("slow", Patience.LIMIT);
-			assertThat(projection.fills).hasValue(1);
+			assertThat(projection.fills).hasValue(fills);
 			assertThat(projection.ordered).hasValue(2 * KEPT + KEPT / 2);
 		}
 	}
@@ -170,17 +171,21 @@ class RetainedProjectionTests {
 	}
 
 	private ProjectingApplication start(EntryType<Order> type, Class<?>... beans) {
+		return start(type, 10, beans);
+	}
+
+	private ProjectingApplication start(EntryType<Order> type, int retained, Class<?>... beans) {
 		OmniPaxosConfig config = new OmniPaxosConfig(ClusterConfig.of(1, 1), Timings.server(new NodeId(1)));
-		return start(OmniPaxosNode.builder(config).storage(this.storage), type, 10, beans);
+		return start(OmniPaxosNode.builder(config).storage(this.storage), type, retained, beans);
 	}
 
 	private ProjectingApplication start(OmniPaxosNode.Builder builder, EntryType<Order> type, int retained,
 			Class<?>... beans) {
-		OmniPaxosNode node = builder.log(Seats.TYPE.log())
-			.log(type)
-			.retain(type.name(), retained)
-			.keepForListeners(KEPT)
-			.build();
+		builder.log(Seats.TYPE.log()).log(type).keepForListeners(KEPT);
+		if (retained > 0) {
+			builder.retain(type.name(), retained);
+		}
+		OmniPaxosNode node = builder.build();
 		ProjectingApplication application = new ProjectingApplication(node, this.database, beans);
 		node.start();
 		return application;
