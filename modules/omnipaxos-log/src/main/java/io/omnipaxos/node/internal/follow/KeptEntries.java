@@ -18,8 +18,9 @@ final class KeptEntries {
 	private final Supplier<OptionalLong> checkpoint;
 
 	/**
-	 * The length of the cluster's log soon after the start, beyond which this node has
-	 * stored no checkpoint. The node's own log does not tell, because it may start empty.
+	 * The length of the cluster's log once the listener was held up, beyond which this
+	 * node has stored no checkpoint. The node's own log does not tell, because it may
+	 * start empty.
 	 */
 	private volatile long initialLength = Long.MAX_VALUE;
 
@@ -31,8 +32,13 @@ final class KeptEntries {
 				: () -> OptionalLong.of(0);
 	}
 
+	/**
+	 * Only a listener that is held up asks, because the stop of a node waits for its read
+	 * barriers.
+	 */
 	boolean needsLength() {
-		return this.checkpoint.get().isEmpty();
+		return this.initialLength == Long.MAX_VALUE && this.checkpoint.get().isEmpty()
+				&& this.subscription.status().reason() != null;
 	}
 
 	void logHas(long length) {

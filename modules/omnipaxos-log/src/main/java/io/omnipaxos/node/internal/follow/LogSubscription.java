@@ -28,7 +28,6 @@ import io.omnipaxos.node.internal.follow.RetryingListener.HoldUp;
 import io.omnipaxos.node.internal.follow.SubscriptionFeed.Step;
 import io.omnipaxos.node.internal.log.DecidedTap;
 import io.omnipaxos.node.internal.log.ReplicaView;
-import io.omnipaxos.node.internal.log.WaiterBudget;
 import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.Interruptions;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a listener, from its start to its end, and the queries that wait for it. A
- * {@link Watch} takes turns on the threads of a pool, and any other listener has its own.
+ * The life of a listener, from its start to its end. A {@link Watch} takes turns on the
+ * threads of a pool, and any other listener has its own.
  *
  * @param <T> type of the entries
  */
@@ -47,8 +46,6 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Not longer than a process usually has for its shutdown. */
 	private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(10);
-
-	private static final int MAX_WAITERS = 100_000;
 
 	private final FollowedLog<T> log;
 
@@ -82,7 +79,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final Lateness lateness = new Lateness(this::position);
 
-	private final WaiterBudget waiters = new WaiterBudget(MAX_WAITERS);
+	private final ListenerQueries queries;
 
 	private final boolean watch;
 
@@ -132,6 +129,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 				Subscriptions.named(options, listener), this.feed, this.call,
 				() -> view().status().connectivity().leader());
 		this.delivery = new Delivery<>(from, listener, this.listener, this.feed, this.call, this::view);
+		this.queries = new ListenerQueries(this.feed, this.carrier, this.call);
 	}
 
 	/**
@@ -160,12 +158,12 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		finish(reason);
 	}
 
-	boolean needsLength(ReplicaView view) {
-		return isAheadOf(view) || this.kept.needsLength();
+	boolean needsLength() {
+		return this.kept.needsLength();
 	}
 
 	/** Returns whether the listener wants an index that this node has not reached. */
-	private boolean isAheadOf(ReplicaView view) {
+	boolean isAheadOf(ReplicaView view) {
 		return !this.followingState && this.from > view.indexes().decided();
 	}
 
@@ -362,43 +360,19 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	@Override
 	public CompletableFuture<Long> reached(long position) {
-		return at(position, this::position);
+		return this.queries.at(position, this::position);
 	}
 
 	@Override
 	public <R> CompletableFuture<R> read(Supplier<R> query) {
 		this.queried.setOpaque(true);
-		CompletableFuture<R> result = new QueryFuture<>(this.carrier);
-		if (this.waiters.admit(result)) {
-			this.feed.addQuery(result);
-			CompletableFuture<Long> barrier = this.log.barriers().get();
-			barrier.whenComplete((index, refusal) -> {
-				if (refusal != null) {
-					result.completeExceptionally(refusal);
-				}
-				else {
-					this.feed.add(new QueryWaiter<>(index, query, result, this.call));
-				}
-			});
-			// A caller that gives up no longer needs the barrier. Without a quorum,
-			// nothing else would end it.
-			result.whenComplete((value, failure) -> barrier.cancel(false));
-		}
-		return result;
+		return this.queries.after(this.log.barriers(), query);
 	}
 
 	@Override
 	public <R> CompletableFuture<R> read(long position, Supplier<R> query) {
 		this.queried.setOpaque(true);
-		return at(position, query);
-	}
-
-	private <R> CompletableFuture<R> at(long position, Supplier<R> query) {
-		CompletableFuture<R> result = new QueryFuture<>(this.carrier);
-		if (this.waiters.admit(result)) {
-			this.feed.add(new QueryWaiter<>(position, query, result, this.call));
-		}
-		return result;
+		return this.queries.at(position, query);
 	}
 
 	@Override

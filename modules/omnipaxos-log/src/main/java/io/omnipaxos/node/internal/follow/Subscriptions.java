@@ -123,7 +123,7 @@ public final class Subscriptions<T> {
 	}
 
 	public void start(LogSubscription<T> subscription, ReplicaView view) {
-		if (subscription.needsLength(view)) {
+		if (subscription.isAheadOf(view)) {
 			this.lengthCheck.add(subscription);
 		}
 		subscription.start(view);
@@ -131,6 +131,7 @@ public final class Subscriptions<T> {
 
 	/** Runs the {@link LengthCheck}. Needs a leader. */
 	public void checkLength(Supplier<CompletableFuture<Long>> barriers) {
+		this.open.stream().filter(LogSubscription::needsLength).forEach(this.lengthCheck::add);
 		this.lengthCheck.tick(barriers);
 	}
 
