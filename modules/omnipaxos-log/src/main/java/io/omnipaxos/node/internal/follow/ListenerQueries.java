@@ -27,6 +27,7 @@ final class ListenerQueries {
 	}
 
 	/** Runs a query once the listener has passed a new read barrier. */
+	@SuppressWarnings("FutureReturnValueIgnored") // A refusal goes to the result.
 	<R> CompletableFuture<R> after(Supplier<CompletableFuture<Long>> barriers, Supplier<R> query) {
 		CompletableFuture<R> result = new QueryFuture<>(this.carrier);
 		if (this.waiters.admit(result)) {
