@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
@@ -26,7 +28,11 @@ import static org.assertj.core.api.Assertions.fail;
 @Tag("seeded")
 class HandshakeFuzzTests {
 
-	private static final int ROUNDS = Effort.times(400);
+	/**
+	 * Rounds for one node. It answers at most 1,000 questions of a peer within the
+	 * allowed clock skew, so a greater effort starts more nodes.
+	 */
+	private static final int ROUNDS = 400;
 
 	/** Eight streams of each peer, and some that are just ending. */
 	private static final int MOST_READERS = 18;
@@ -55,14 +61,19 @@ class HandshakeFuzzTests {
 		this.node.close();
 	}
 
-	@Test
-	void onlyWhatIsProvenIsTaken() throws IOException {
+	static IntStream firstSeeds() {
+		return IntStream.range(0, Effort.factor()).map((batch) -> batch * ROUNDS);
+	}
+
+	@ParameterizedTest
+	@MethodSource("firstSeeds")
+	void onlyWhatIsProvenIsTaken(int firstSeed) throws IOException {
 		Long only = Long.getLong("omnipaxos.fuzz.seed");
 		if (only != null) {
 			round(only);
 			return;
 		}
-		for (int seed = 0; seed < ROUNDS; seed++) {
+		for (int seed = firstSeed; seed < firstSeed + ROUNDS; seed++) {
 			round(seed);
 		}
 
@@ -104,7 +115,7 @@ class HandshakeFuzzTests {
 	}
 
 	private void check(RawHandshake.Answer answer, boolean proven) {
-		assertThat(answer.status()).isIn(204, 400, 401, 403, 404, 405, 409, 413, 415, 421, 429, 431, 501);
+		assertThat(answer.status()).isIn(204, 400, 401, 403, 404, 405, 409, 413, 415, 421, 431, 501);
 		if (answer.status() == 204) {
 			assertThat(proven).as("who is let in has proven what it says").isTrue();
 		}
