@@ -18,7 +18,7 @@ final class KeptEntries {
 	private final Supplier<OptionalLong> checkpoint;
 
 	/**
-	 * The length of the cluster's log once the listener was held up, beyond which this
+	 * The length of the cluster's log once the listener was blocked, beyond which this
 	 * node has stored no checkpoint. The node's own log does not tell, because it may
 	 * start empty.
 	 */
@@ -33,7 +33,7 @@ final class KeptEntries {
 	}
 
 	/**
-	 * Only a listener that is held up asks, because the stop of a node waits for its read
+	 * Only a listener that is blocked asks, because the stop of a node waits for its read
 	 * barriers.
 	 */
 	boolean needsLength() {

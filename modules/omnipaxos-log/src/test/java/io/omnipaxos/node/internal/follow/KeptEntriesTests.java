@@ -17,7 +17,7 @@ import static org.awaitility.Awaitility.await;
 class KeptEntriesTests {
 
 	@Test
-	void anUnreadCheckpointNeedsTheLengthOnceAndOnlyIfItsListenerIsHeldUp() {
+	void anUnreadCheckpointNeedsTheLengthOnceAndOnlyIfItsListenerIsBlocked() {
 		try (TestCluster cluster = TestCluster.of(1).start()) {
 			ReplicatedLog<String> log = cluster.log(new NodeId(1));
 			LogListener<String> failing = (entry) -> {
