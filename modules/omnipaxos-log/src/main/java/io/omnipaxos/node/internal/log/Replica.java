@@ -383,6 +383,10 @@ public final class Replica {
 		if (ticked) {
 			look(this.core.status());
 		}
+		else {
+			// An idle log may not see its next tick for a whole heartbeat round.
+			this.view.publishBetweenTicks(this.core.status(), this.core.logId());
+		}
 		boolean busy = this.departure != null || this.snapshots.isAtWork();
 		this.inbox.wakeAfter(busy ? 1 : this.core.ticksUntilDue());
 	}

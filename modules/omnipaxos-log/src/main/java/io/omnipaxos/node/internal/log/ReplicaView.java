@@ -183,16 +183,24 @@ public final class ReplicaView {
 
 	/**
 	 * Publishes the current status. Called at every tick, as the thread counts as blocked
-	 * otherwise. The end of the configuration is published only after it is on the disk:
+	 * otherwise.
+	 */
+	void publish(ReplicaStatus current, long identity) {
+		publishBetweenTicks(current, identity);
+		this.pulse.beat();
+	}
+
+	/**
+	 * Publishes the status without updating the pulse, so that missing ticks are still
+	 * noticed. The end of the configuration is published only after it is on the disk:
 	 * operators then start all nodes in the next configuration, and at least one node has
 	 * to know it.
 	 */
-	void publish(ReplicaStatus current, long identity) {
+	void publishBetweenTicks(ReplicaStatus current, long identity) {
 		if (this.ended || !current.isStopped()) {
 			this.status = current;
 		}
 		this.logId = identity;
-		this.pulse.beat();
 	}
 
 	/** Publishes the new members of the log. */

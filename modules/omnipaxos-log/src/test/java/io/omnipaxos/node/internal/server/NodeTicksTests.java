@@ -88,6 +88,18 @@ class NodeTicksTests {
 		assertThat(writers).doesNotContain(Thread.currentThread());
 	}
 
+	@Test
+	void theStatusOfAnIdleLogShowsAnAppendWithoutWaitingForATick() {
+		Replica replica = start("log", new MemoryStorage());
+		tickUntil(replica::isCalm);
+
+		// The first batch may still contain a tick, but the second can't.
+		for (long length : List.of(1L, 2L)) {
+			replica.command((core) -> core.append(Payload.ofText("entry")));
+			await().untilAsserted(() -> assertThat(replica.view().status().indexes().decided()).isEqualTo(length));
+		}
+	}
+
 	private Replica start(String log, Storage storage) {
 		Replica replica = new Replica(new OmniPaxosConfig(ClusterConfig.of(1, 1), this.server), storage, "", null,
 				new OccasionalThread("snapshots"), new Outbound(log, this.transport),
