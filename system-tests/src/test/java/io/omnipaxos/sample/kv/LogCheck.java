@@ -68,7 +68,9 @@ final class LogCheck {
 			for (SampleNode node : nodes) {
 				JsonNode status = node.client().status();
 				ends.add(status.get("decidedIndex").longValue());
-				ends.add(status.get("acceptedIndex").longValue());
+				long accepted = status.get("acceptedIndex").longValue();
+				// The status may be a tick older than the log.
+				ends.add(accepted + node.client().log(accepted).size());
 			}
 			return ends.stream().distinct().toList();
 		}, (ends) -> ends.size() == 1).get(0);
