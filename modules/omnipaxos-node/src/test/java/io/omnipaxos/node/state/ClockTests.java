@@ -111,7 +111,7 @@ class ClockTests {
 	@Test
 	void aNodeThatIsAloneAsksWhetherYearsHavePassed() {
 		try (StateCluster<Diary> cluster = new StateCluster<>(1, DIARY)) {
-			answer(cluster.state(1).submit(new Write()));
+			Instant first = answer(cluster.state(1).submit(new Write()));
 			cluster.clock(1, YEARS);
 			cluster.restart(1);
 
@@ -122,8 +122,14 @@ class ClockTests {
 			assertThat(cluster.state(1).status().condition()).isEqualTo(Condition.FAILED);
 
 			answer(cluster.state(1).resetTime());
+			Instant latest = answer(cluster.state(1).read((diary) -> diary.latest));
+			assertThat(latest).isEqualTo(first);
 			assertThat(answer(cluster.state(1).submit(new Write()))).isCloseTo(Instant.now().plus(YEARS), seconds());
-			assertThat(cluster.state(1).status()).isEqualTo(new StateStatus(3, Condition.RUNNING, null));
+			// The index varies, because erasing the old command appends entries.
+			StateStatus status = cluster.state(1).status();
+			assertThat(status.condition()).isEqualTo(Condition.RUNNING);
+			assertThat(status.problem()).isNull();
+			assertThat(status.warning()).isNull();
 
 			cluster.clock(1, Duration.ZERO);
 			cluster.restart(1);
