@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -22,6 +23,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Event;
+import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.event.Seats.Book;
 import io.omnipaxos.spring.event.Seats.Booked;
 import io.omnipaxos.spring.event.Seats.Paid;
@@ -104,6 +106,9 @@ class HistoryTests {
 				run(cluster, other);
 				// A node that restarts would notice an earlier failover in any case.
 				cluster.tables().forEach((tables) -> Awaitility.await().until(() -> onDatabase(tables::putBack)));
+				for (int i = 0; i < NODES; i++) {
+					awaitReplay(cluster.at(i).seats());
+				}
 				check(cluster, "booked");
 				check(other, "booked_elsewhere");
 				awaitPayments(cluster);
@@ -287,6 +292,21 @@ class HistoryTests {
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);
+		}
+	}
+
+	/**
+	 * The seed decides how many rushes a restarted node applies again, so the time limit
+	 * is for each step, and not for the whole replay.
+	 */
+	private static void awaitReplay(Replicated<Seats> seats) {
+		long end = Awaitility.await()
+			.ignoreExceptions()
+			.until(() -> answer(seats.log().readBarrier()), Objects::nonNull);
+		long applied = seats.status().applied();
+		while (applied < end) {
+			long before = applied;
+			applied = Awaitility.await().until(seats::status, (status) -> status.applied() > before).applied();
 		}
 	}
 
