@@ -109,9 +109,8 @@ class MixedWorkflowsTests {
 		checkEffects();
 	}
 
-	/** At format level 7, the old worker holds all jobs that have no rate. */
 	@Test
-	void aNewWorkerRaisesTheLevelAndSharesTheBacklogOfAnOldOne() throws IOException {
+	void aNewWorkerSharesTheBacklogOfAnOldOne() throws IOException {
 		this.oldService = new CompletableFuture<>();
 		WorkNode old = start(0, false);
 		start(WorkNode.BYSTANDER, false);
@@ -124,7 +123,7 @@ class MixedWorkflowsTests {
 			call(() -> old.start(id, method));
 			jobs.add(id);
 		}
-		await(old, "print118", "RUNNING");
+		await(old, "print0", "RUNNING");
 
 		upgraded.runWorkflows(true);
 		patiently().until(() -> this.effects.contains("today print118"));

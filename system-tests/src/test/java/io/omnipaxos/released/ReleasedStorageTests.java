@@ -39,7 +39,7 @@ class ReleasedStorageTests {
 	 * The programs start shortly after the newest data were written. Otherwise,
 	 * retentions would expire, and a node would distrust its clock after a year.
 	 */
-	private static final String NOW = "2026-12-31 12:00 UTC";
+	private static final String NOW = "2027-01-03 12:00 UTC";
 
 	@TempDir
 	private Path directory;
@@ -139,6 +139,14 @@ class ReleasedStorageTests {
 	void whatTheEighthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
 		assertThat(run("released/kept-8.zip", classPath("released/written-8.jar"), "eighth.WrittenEight", place))
 			.anyMatch((line) -> line.startsWith(place + ": ") && line.endsWith(", all as they were"));
+	}
+
+	/** The data are logs with retentions, positions of watches, and journals of H2. */
+	@ParameterizedTest
+	@ValueSource(strings = { "node", "backup", "restored", "files", "database", "journal" })
+	void whatTheNinthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
+		assertThat(run("released/kept-9.zip", classPath("released/written-9.jar"), "ninth.WrittenNine", place))
+			.contains(place + ": entries, retention and positions, all as they were");
 	}
 
 	static boolean hasFaketime() {

@@ -74,8 +74,6 @@ public final class WorkNodeOfARelease implements WorkNode {
 			this.runner.add(new Races());
 			this.runner.add(new Jobs(effects));
 		}
-		// Only the previous release stays at this level.
-		this.node.formatLevel(7);
 		this.node.start();
 	}
 

@@ -6,7 +6,6 @@ import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
-import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -43,10 +42,8 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = WebExtensionBackOff.OWN_EXTENSION)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node,
-			ObjectProvider<JdbcStorageFactory> storages) {
-		return new OmniPaxosEndpointWebExtension(endpoint, node,
-				storages.stream().anyMatch(JdbcStorageFactory::hasJournal));
+	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
+		return new OmniPaxosEndpointWebExtension(endpoint, node);
 	}
 
 	@Bean

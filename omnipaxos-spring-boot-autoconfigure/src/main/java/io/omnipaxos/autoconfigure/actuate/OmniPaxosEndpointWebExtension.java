@@ -1,13 +1,10 @@
 package io.omnipaxos.autoconfigure.actuate;
 
-import java.util.List;
 import java.util.OptionalInt;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.NodeDescriptor;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -22,32 +19,21 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 @EndpointWebExtension(endpoint = OmniPaxosEndpoint.class)
 class OmniPaxosEndpointWebExtension {
 
-	private static final String JOURNAL = ". The previous release can't read the journal of H2,"
-			+ " which a crash leaves behind. Before you go back, restart each node without"
-			+ " 'omnipaxos.storage.jdbc.journal', or make sure that it stops cleanly";
-
-	private static final String EXPIRY = ". The previous release can't read the logs %s once their entries have expired";
-
 	private final OmniPaxosEndpoint endpoint;
 
 	private final OmniPaxosNode node;
 
-	private final boolean journal;
-
-	OmniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node, boolean journal) {
+	OmniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
 		this.endpoint = endpoint;
 		this.node = node;
-		this.journal = journal;
 	}
 
 	@ReadOperation
 	public Description omniPaxos() {
 		FormatLevel format = this.node.logs().stream().map(FormatLevel::of).findFirst().orElseGet(FormatLevel::new);
 		OptionalInt level = format.stored();
-		List<String> expiring = this.node.logs().stream().filter(PlainLogs::expires).map(ReplicatedLog::name).toList();
 		return new Description(this.endpoint.omniPaxos(), new Format(level.isPresent() ? level.getAsInt() : null,
-				FormatLevel.NEWEST, format.allowsRollback() && !this.journal && expiring.isEmpty(), format.describe()
-						+ (this.journal ? JOURNAL : "") + (expiring.isEmpty() ? "" : EXPIRY.formatted(expiring))));
+				FormatLevel.NEWEST, format.allowsRollback(), format.describe()));
 	}
 
 	record Description(@JsonUnwrapped NodeDescriptor node, Format format) implements OperationResponseBody {

@@ -28,11 +28,10 @@ class PlainLogNoticesTests {
 				"management.endpoints.web.exposure.include=omnipaxos");
 
 	@Test
-	void theEndpointSaysThatExpiryEndsTheRollback() {
+	void theEndpointSaysThatExpiryAllowsARollback() {
 		this.runner.withPropertyValues("omnipaxos.retain.visit=10").run((context) -> {
 			Format format = context.getBean(OmniPaxosEndpointWebExtension.class).omniPaxos().format();
-			assertThat(format.rollbackPossible()).isFalse();
-			assertThat(format.description()).contains("[visit] once their entries have expired");
+			assertThat(format.rollbackPossible()).isTrue();
 		});
 	}
 

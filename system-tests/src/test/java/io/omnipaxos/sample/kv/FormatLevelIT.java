@@ -31,7 +31,7 @@ class FormatLevelIT {
 
 	private static final String FIRST = "--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevel.FIRST);
 
-	/** So many mails wait in a backlog while the level rises. */
+	/** So many mails wait in a backlog during the upgrade. */
 	private static final int MAILS = 200;
 
 	/**
@@ -54,18 +54,17 @@ class FormatLevelIT {
 	}
 
 	@Test
-	void theLevelRisesNextToThePreviousReleaseWhichCanStillReturn() throws IOException {
-		SampleNode old = this.cluster.start(previous(), FIRST);
+	void theLevelStaysSoThePreviousReleaseCanReturn() throws IOException {
+		SampleNode old = this.cluster.start(previous());
 		IntStream.range(0, WAITING).forEach((number) -> this.cluster.start("order", number));
 		this.cluster.operate("pause");
 		IntStream.range(0, MAILS).forEach((number) -> this.cluster.start("mail", number));
 		patiently()
 			.until(() -> this.cluster.database.holds("select from omnipaxos_workflow where line like 'backlog%'"));
 		CompletableFuture<Void> customers = CompletableFuture.runAsync(this::order);
-		awaitLevel(old, 7);
+		awaitLevel(old, 8);
 
 		SampleNode upgraded = this.cluster.start(today(), FIRST);
-		awaitLevel(old, 8);
 		assertThat(awaitLevel(upgraded, 8).get("rollbackPossible").booleanValue()).isTrue();
 		assertThat(upgraded.output()).containsOnlyOnce("format-level=7' has no effect");
 		this.cluster.operate("resume");

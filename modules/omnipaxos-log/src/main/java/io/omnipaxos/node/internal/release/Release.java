@@ -17,12 +17,12 @@ public final class Release {
 
 	public static final int V0_0_8 = 8;
 
-	public static final int CURRENT = 9;
+	public static final int CURRENT = 10;
 
 	/** The oldest release that may run next to this one. */
 	public static final int PREVIOUS = CURRENT - 1;
 
-	public static final String PREVIOUS_NAME = "0.0.8";
+	public static final String PREVIOUS_NAME = "0.0.9";
 
 	/** What to do about an {@linkplain #objectionTo objection}. */
 	public static final String REMEDY = "Upgrade or roll back one release at a time, or stop all instances first:"

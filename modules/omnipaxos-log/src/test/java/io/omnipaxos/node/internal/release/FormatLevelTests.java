@@ -36,7 +36,7 @@ class FormatLevelTests {
 		this.level.update(FormatLevel.FIRST);
 
 		assertThat(this.level.allowsRollback()).isTrue();
-		assertThat(this.level.describe()).contains("level 8", "0.0.8");
+		assertThat(this.level.describe()).contains("level 8", Release.PREVIOUS_NAME);
 	}
 
 	@ParameterizedTest
