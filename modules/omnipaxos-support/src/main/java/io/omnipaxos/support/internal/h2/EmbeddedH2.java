@@ -45,6 +45,47 @@ public final class EmbeddedH2 {
 	}
 
 	/**
+	 * {@linkplain #protect Protects} a database if it has the tables of logs or
+	 * projections.
+	 * @return whether it has them, and is protected
+	 */
+	public static boolean protectIfUsed(Connection connection) throws SQLException {
+		try {
+			return LocalDatabase.hasOurTables(connection) && protect(connection);
+		}
+		catch (LinkageError ex) {
+			warn(connection, ex);
+			return false;
+		}
+	}
+
+	/**
+	 * Looks for what an interrupted {@code ALTER TABLE} has left in a file with logs or
+	 * projections. This may commit the connection's transaction.
+	 * @throws IllegalStateException if a table has lost its rows
+	 */
+	public static void checkTableCopies(Connection connection) throws SQLException {
+		if (protectIfUsed(connection)) {
+			TableCopy.checkAll(connection);
+		}
+	}
+
+	/**
+	 * Returns the file of a database, and protects it if that leaves commits their speed.
+	 * @return {@code null} if it can't be reached, or if the user has no admin rights
+	 */
+	public static @Nullable OpenFile fileOf(Connection connection) throws SQLException {
+		try {
+			H2Store store = H2Store.of(connection);
+			return (store != null && LocalDatabase.isAdmin(connection)) ? store.openFile() : null;
+		}
+		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			warn(connection, ex);
+			return null;
+		}
+	}
+
+	/**
 	 * Returns whether a database is known to be an unencrypted file that this process
 	 * writes.
 	 */
@@ -102,6 +143,14 @@ public final class EmbeddedH2 {
 		}
 		catch (ClassNotFoundException ex) {
 			return null;
+		}
+	}
+
+	/** Takes H2's hook from the JVM, also if H2 only opens its first database later. */
+	public static void withdraw(Thread hook) throws ReflectiveOperationException {
+		synchronized (hook.getClass()) {
+			PrivateMembers.field(hook.getClass(), "registered", boolean.class).setBoolean(null, true);
+			Runtime.getRuntime().removeShutdownHook(hook);
 		}
 	}
 

@@ -39,6 +39,8 @@ final class H2Space {
 
 	private final MVStore store;
 
+	private final OpenFile file;
+
 	/** H2 holds this lock while it writes a commit. */
 	private final ReentrantLock lock;
 
@@ -49,7 +51,8 @@ final class H2Space {
 	/** Guarded by the lock of the store. */
 	private long rounds;
 
-	H2Space(Database database, ReentrantLock lock, BusySessions readers) {
+	H2Space(Database database, OpenFile file, ReentrantLock lock, BusySessions readers) {
+		this.file = file;
 		this.readers = readers;
 		this.lock = lock;
 		this.database = database;
@@ -77,6 +80,7 @@ final class H2Space {
 		try {
 			this.written.set(0);
 			if (!this.store.isClosed() && isAllowed(this.store, sessions)) {
+				this.file.endPipeline();
 				long version = this.store.getCurrentVersion();
 				round(Math.toIntExact(version - this.readers.oldestVersion(sessions, version)));
 			}
@@ -90,14 +94,13 @@ final class H2Space {
 	}
 
 	/**
-	 * Returns {@code false} during H2's own backup, and if the user has set a write
-	 * delay, a longer retention time, or that no space is reused. A lazy query registers
-	 * no version, so only the retention time keeps its rows.
+	 * Returns {@code false} during H2's own backup, and if the user has set a longer
+	 * retention time, or that no space is reused. A lazy query registers no version, so
+	 * only the retention time keeps its rows.
 	 */
 	static boolean isAllowed(MVStore store, SessionLocal[] sessions) {
 		FileStore<?> file = store.getFileStore();
-		return file.isSpaceReused() && file.getAutoCommitDelay() == 0
-				&& file.getRetentionTime() <= file.getDefaultRetentionTime()
+		return file.isSpaceReused() && file.getRetentionTime() <= file.getDefaultRetentionTime()
 				&& Arrays.stream(sessions).noneMatch(SessionLocal::isLazyQueryExecution);
 	}
 

@@ -19,11 +19,13 @@ import org.h2.engine.Database;
 import org.h2.engine.DbSettings;
 import org.h2.engine.Session;
 import org.h2.message.DbException;
+import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SingleFileStore;
+import org.h2.store.fs.encrypt.FileEncrypt;
 import org.jspecify.annotations.Nullable;
 
 import static io.omnipaxos.support.internal.h2.PrivateMembers.field;
@@ -51,6 +53,8 @@ final class H2Store {
 
 	private final SingleFileStore file;
 
+	private final OpenFile openFile;
+
 	/** These members are looked up before anything is changed. */
 	private final Field channel = field(SingleFileStore.class, "fileChannel", FileChannel.class);
 
@@ -77,6 +81,7 @@ final class H2Store {
 		this.database = database;
 		this.store = database.getStore().getMvStore();
 		this.file = file;
+		this.openFile = new OpenFile(this.store, storeLock(), method(FileStore.class, "shutdownExecutors"));
 	}
 
 	/** Returns {@code null} unless the database is a file that this process writes. */
@@ -93,6 +98,17 @@ final class H2Store {
 
 	boolean isEncrypted() throws ReflectiveOperationException {
 		return this.encrypted.get(this.file) != null;
+	}
+
+	/**
+	 * Returns the file for syncs, and protects it if H2 writes in the background. Without
+	 * a write delay, that would add a sync to each commit of the application.
+	 */
+	OpenFile openFile() throws SQLException, ReflectiveOperationException {
+		if (this.store.getAutoCommitDelay() != 0) {
+			protect();
+		}
+		return this.openFile;
 	}
 
 	/** Puts our wrappers in place, unless they are. */
@@ -132,20 +148,23 @@ final class H2Store {
 	}
 
 	/**
-	 * When H2 closes a file, it moves chunks together. Earlier versions may then
-	 * overwrite the original of a chunk before any commit names the copy.
+	 * H2 moves chunks together in the background, and when it closes a file. Earlier
+	 * versions may then overwrite the original of a chunk before any commit names the
+	 * copy.
 	 */
 	private void preventUnsafeMoves() throws ReflectiveOperationException {
 		if (constant("BUILD_ID") < MOVES_SAFELY) {
 			field(DbSettings.class, "maxCompactTime", int.class).setInt(this.database.getSettings(), 0);
+			field(FileStore.class, "autoCompactFillRate", int.class).setInt(this.file, 0);
 		}
 	}
 
 	/** Runs while nothing else writes. */
 	private void takeOverFile() throws ReflectiveOperationException, IOException {
+		this.openFile.endPipeline();
 		nameLastCommit();
 		BusySessions readers = new BusySessions(this.sessionLock, this.store.getCurrentVersion());
-		wrapChannels(new H2Space(this.database, storeLock(), readers));
+		wrapChannels(new H2Space(this.database, this.openFile, storeLock(), readers));
 		this.repair.dropOverwrittenChunks(this.file);
 	}
 
@@ -160,19 +179,15 @@ final class H2Store {
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
 		FileChannel own = (FileChannel) this.channel.get(this.file);
 		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
-				space::committed, () -> unchecked(() -> unwrapIfEncrypted(own)));
+				space::committed);
 		CalmThreads threads = new CalmThreads();
-		this.channel.set(this.file, new UninterruptibleChannel(ordered, openPlain(own), threads));
-		if (this.encrypted.get(this.file) instanceof FileChannel forBackups) {
-			this.encrypted.set(this.file, new UninterruptibleChannel(forBackups, null, threads));
+		FileChannel wrapped = new UninterruptibleChannel(ordered, openPlain(own), threads);
+		if (this.encrypted.get(this.file) instanceof FileChannel original) {
+			FileChannel raw = new UninterruptibleChannel(original, null, threads);
+			this.encrypted.set(this.file, raw);
+			wrapped = new KeyedChannel((FileEncrypt) own, raw, wrapped);
 		}
-	}
-
-	/** {@code SHUTDOWN COMPACT} takes the key from H2's own channel. */
-	private void unwrapIfEncrypted(FileChannel own) throws ReflectiveOperationException {
-		if (isEncrypted()) {
-			this.channel.set(this.file, own);
-		}
+		this.channel.set(this.file, wrapped);
 	}
 
 	/** On Windows, the lock of H2 would keep out a second descriptor. */

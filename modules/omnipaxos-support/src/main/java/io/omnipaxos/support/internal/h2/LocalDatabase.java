@@ -2,6 +2,7 @@ package io.omnipaxos.support.internal.h2;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
@@ -15,6 +16,8 @@ import org.slf4j.LoggerFactory;
 final class LocalDatabase {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocalDatabase.class);
+
+	private static final Pattern OUR_TABLES = Pattern.compile("(?i)omnipaxos_(?!work_start|work_step).+");
 
 	private LocalDatabase() {
 	}
@@ -32,6 +35,19 @@ final class LocalDatabase {
 		catch (DbException closed) {
 			throw closed.getSQLException();
 		}
+	}
+
+	static boolean isAdmin(Connection connection) {
+		return unwrapped(connection) instanceof JdbcConnection own && own.getSession() instanceof SessionLocal session
+				&& session.getUser().isAdmin();
+	}
+
+	/** Returns whether the connection leads to a local file with logs or projections. */
+	static boolean hasOurTables(Connection connection) throws SQLException {
+		Database database = of(connection);
+		return database != null && database.getAllTablesAndViews()
+			.stream()
+			.anyMatch((table) -> OUR_TABLES.matcher(table.getName()).matches());
 	}
 
 	/** A proxy may refuse to be unwrapped, or wrap the result again. */

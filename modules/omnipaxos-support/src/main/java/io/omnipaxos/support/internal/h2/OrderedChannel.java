@@ -45,8 +45,6 @@ final class OrderedChannel extends FileBaseDefault {
 
 	private final IntConsumer onCommit;
 
-	private final Runnable onShutdown;
-
 	private final List<LastBlock> withheld = new ArrayList<>();
 
 	private long version;
@@ -61,15 +59,12 @@ final class OrderedChannel extends FileBaseDefault {
 	 * Takes over a synced file whose headers both name its last commit.
 	 * @param version version of that commit
 	 * @param onCommit gets the bytes of each further commit
-	 * @param onShutdown runs after the last write of a clean shutdown
 	 */
-	OrderedChannel(FileChannel file, Map<String, Object> header, long version, IntConsumer onCommit,
-			Runnable onShutdown) {
+	OrderedChannel(FileChannel file, Map<String, Object> header, long version, IntConsumer onCommit) {
 		this.file = file;
 		this.header = header;
 		this.version = version;
 		this.onCommit = onCommit;
-		this.onShutdown = onShutdown;
 	}
 
 	/**
@@ -85,7 +80,6 @@ final class OrderedChannel extends FileBaseDefault {
 		else if (this.header.containsKey(CLEAN)) {
 			force(false);
 			writeFully(bytes, 0);
-			this.onShutdown.run();
 		}
 		bytes.position(bytes.limit());
 		return length;

@@ -21,7 +21,8 @@ final class SyncedSpace {
 
 	static void syncAndReclaim(Connection connection, long number) throws SQLException {
 		Database database = LocalDatabase.of(connection);
-		if (database == null || !H2Space.isAllowed(database.getStore().getMvStore(), database.getSessions(false))) {
+		if (database == null || database.getStore().getMvStore().getAutoCommitDelay() != 0
+				|| !H2Space.isAllowed(database.getStore().getMvStore(), database.getSessions(false))) {
 			EmbeddedH2.sync(connection);
 			return;
 		}

@@ -78,6 +78,44 @@ class EmbeddedH2Tests {
 		assertThat(Files.size(this.directory.resolve("shop.mv.db"))).isLessThan(100_000);
 	}
 
+	@Test
+	void anEncryptedFileSpillsALargeResultAndStaysProtected() throws Exception {
+		try (Connection connection = open(";CIPHER=AES;MAX_MEMORY_ROWS=10");
+				Statement sql = connection.createStatement()) {
+			EmbeddedH2.protect(connection);
+			sql.execute("create table orders as select x from system_range(1, 100)");
+
+			assertThat(sql.executeUpdate("insert into orders select distinct -x from orders")).isEqualTo(100);
+			Thread.currentThread().interrupt();
+			try {
+				assertThat(sql.executeUpdate("insert into orders values 0")).isOne();
+			}
+			finally {
+				assertThat(Thread.interrupted()).isTrue();
+			}
+		}
+	}
+
+	@Test
+	void aSyncWaitsForACommitThatTheBackgroundWriterHasTaken() throws Exception {
+		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
+			EmbeddedH2.protect(connection);
+			OpenFile file = EmbeddedH2.fileOf(connection);
+			MVMap<Integer, Long> counter = storeOf(connection).openMap("counter");
+			for (long i = 0; i < 20; i++) {
+				// Each new delay starts the threads again. It is too long for
+				// housekeeping.
+				sql.execute("set write_delay " + (600_000 + i));
+				counter.put(0, i);
+				counter.getStore().tryCommit();
+				counter.getStore().openMap("other").put(0, i);
+				file.sync();
+
+				assertThat(storedValuesOf(List.of("counter"))).containsExactly(i);
+			}
+		}
+	}
+
 	/** That is how H2 analyses a table after a commit. */
 	@Test
 	void aBusySessionReadsAVersionThatItHasNotRegistered() throws Exception {
