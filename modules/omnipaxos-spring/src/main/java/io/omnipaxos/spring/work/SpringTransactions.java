@@ -136,7 +136,14 @@ final class SpringTransactions implements WorkTransactions, KeepsStarts, Connect
 
 	@Override
 	public @Nullable String callPlain(Callable<@Nullable String> step) throws Exception {
-		return this.turns.callPlain(step);
+		try {
+			return this.turns.callPlain(step);
+		}
+		finally {
+			if (this.tables != null) {
+				this.tables.commits().syncChanges();
+			}
+		}
 	}
 
 	void start() {

@@ -119,7 +119,7 @@ final class StartTable {
 	/**
 	 * Looks for starts after their commit, on the connection that has written them.
 	 * Another one may lead to another tenant, or not be free before this one is.
-	 * @return where the rows are that exist, by their keys
+	 * @return where the rows are that durably exist, by their keys
 	 */
 	Map<String, Committed> find(List<String> keys) {
 		return afterCommit((connection) -> {
@@ -137,6 +137,7 @@ final class StartTable {
 				this.jdbc.query("SELECT start_key" + from + "start_key = ?",
 						(RowCallbackHandler) (row) -> found.put(key, place), this.process, key);
 			}
+			this.tables.commits().sync();
 			return found;
 		});
 	}
@@ -199,6 +200,7 @@ final class StartTable {
 		scan.setMaxRows(most);
 		long ownBefore = (allOwn || this.startKeys.areAhead(System.currentTimeMillis())) ? Long.MAX_VALUE : before;
 		return this.transactions.run((status) -> {
+			this.tables.commits().findFile();
 			if (this.relayPlace == null) {
 				this.relayPlace = this.jdbc
 					.execute((Connection connection) -> placeOf(connection, connection.getSchema()));
@@ -216,7 +218,7 @@ final class StartTable {
 		});
 	}
 
-	/** Returns the contents of those starts that still exist, by their keys. */
+	/** Returns the contents of those starts that durably exist, by their keys. */
 	Map<String, String> contentsOf(List<String> keys) {
 		String select = "SELECT start_key, content FROM omnipaxos_work_start WHERE start_key IN (%s)"
 			.formatted(listOf("?", keys.size()));
@@ -225,6 +227,7 @@ final class StartTable {
 			preferIndexFor(keys);
 			this.jdbc.query(select, (RowCallbackHandler) (row) -> found.put(row.getString(1), row.getString(2)),
 					keys.toArray());
+			this.tables.commits().sync();
 			return found;
 		});
 	}

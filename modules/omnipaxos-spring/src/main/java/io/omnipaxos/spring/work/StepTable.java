@@ -70,10 +70,11 @@ final class StepTable {
 		StepIsolation level = new StepIsolation(this.tables.dataSource(), isolation);
 		while (true) {
 			try {
-				return this.transactions
-					.runApplicationCode(level.get(),
-							(status) -> Optional.ofNullable(callAndStore(id, key, level, step)))
-					.orElse(null);
+				Unsynced commit = this.transactions.runApplicationCode(level.get(),
+						(status) -> new Unsynced(this.tables.commits().prepareSync(),
+								callAndStore(id, key, level, step)));
+				commit.sync().run();
+				return commit.result();
 			}
 			catch (StepIsolation.RaisedException ex) {
 				logger.debug("A step of the workflow '{}' runs again", ForeignText.of(id), ex);
@@ -127,11 +128,15 @@ final class StepTable {
 
 	private Optional<Stored> storedAfter(Exception failure, String key) {
 		try {
-			return this.transactions
-				.run((status) -> this.jdbc.query("SELECT content FROM omnipaxos_work_step WHERE step_key = ?",
-						(row, number) -> new Stored(row.getString(1)), key))
-				.stream()
-				.findFirst();
+			return this.transactions.run((status) -> {
+				Optional<Stored> stored = this.jdbc
+					.query("SELECT content FROM omnipaxos_work_step WHERE step_key = ?",
+							(row, number) -> new Stored(row.getString(1)), key)
+					.stream()
+					.findFirst();
+				stored.ifPresent((found) -> this.tables.commits().sync());
+				return stored;
+			});
 		}
 		catch (RuntimeException unknown) {
 			failure.addSuppressed(unknown);
@@ -181,6 +186,10 @@ final class StepTable {
 			super("The row of the step can't be written", cause);
 		}
 
+	}
+
+	/** The result of a step, and what makes its commit durable. */
+	private record Unsynced(Runnable sync, @Nullable String result) {
 	}
 
 	/** The row of a step that has committed. */

@@ -40,6 +40,8 @@ final class WorkTables {
 
 	private final StepTable steps;
 
+	private final H2Commits commits;
+
 	private volatile boolean present;
 
 	/** Why the tables can't be used, once that is known. */
@@ -49,6 +51,7 @@ final class WorkTables {
 		this.transactions = transactions;
 		this.joining = new TransactionTemplate(transactions.manager());
 		this.joining.setPropagationBehavior(TransactionDefinition.PROPAGATION_MANDATORY);
+		this.commits = new H2Commits(transactions.jdbc());
 		String encoded = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
 		this.starts = new StartTable(this, transactions, encoded, local);
 		this.steps = new StepTable(this, transactions, encoded, local);
@@ -73,6 +76,10 @@ final class WorkTables {
 
 	StepTable steps() {
 		return this.steps;
+	}
+
+	H2Commits commits() {
+		return this.commits;
 	}
 
 	DataSource dataSource() {
