@@ -25,7 +25,10 @@ class H2RecoveryPostProcessor implements BeanPostProcessor {
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof DataSource dataSource) {
 			List<String> qualified = OnLogDataSourceCondition.OnQualifiedDataSource.namesIn(this.beans);
-			if (qualified.isEmpty() || qualified.contains(beanName)) {
+			if (qualified.isEmpty() && this.beans.getBeanNamesForType(DataSource.class, true, false).length > 1) {
+				H2Recovery.findLastCommitsOfCandidate(dataSource);
+			}
+			else if (qualified.isEmpty() || qualified.contains(beanName)) {
 				H2Recovery.findLastCommits(dataSource);
 			}
 		}

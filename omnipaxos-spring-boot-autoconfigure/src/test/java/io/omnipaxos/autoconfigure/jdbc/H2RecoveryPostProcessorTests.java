@@ -1,5 +1,8 @@
 package io.omnipaxos.autoconfigure.jdbc;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 import javax.sql.DataSource;
@@ -14,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -22,6 +28,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,6 +93,29 @@ class H2RecoveryPostProcessorTests {
 				assertThat(pool.getDriverClassName()).isEqualTo("org.h2.Driver");
 			});
 		assertThat(output).doesNotContain(ADVICE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "visit, false", "omnipaxos_projection, true", "omnipaxos_log, true" })
+	void aSecondDatabaseOnlySyncsItsCommitsIfItHasLogsOrProjections(String table, boolean syncs) {
+		String url = "jdbc:h2:" + this.directory.resolve("reports");
+		new JdbcTemplate(new DriverManagerDataSource(url)).execute("create table %s(id int)".formatted(table));
+		HikariDataSource reports = new HikariDataSource();
+		reports.setJdbcUrl(url);
+		this.contextRunner.withPropertyValues("spring.datasource.url=" + url())
+			.withBean("reports", DataSource.class, () -> reports,
+					(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false))
+			.run((context) -> {
+				new JdbcTemplate(reports).execute("insert into %s values 1".formatted(table));
+
+				assertThat(hasOrderedWrites("reports")).isEqualTo(syncs);
+				assertThat(hasOrderedWrites("node")).isTrue();
+			});
+	}
+
+	private boolean hasOrderedWrites(String name) throws IOException {
+		return Files.readString(this.directory.resolve(name + ".mv.db"), StandardCharsets.ISO_8859_1)
+			.contains(",ordered:");
 	}
 
 	private String url() {

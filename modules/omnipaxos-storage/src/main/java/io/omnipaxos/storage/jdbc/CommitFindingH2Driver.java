@@ -55,7 +55,12 @@ public final class CommitFindingH2Driver extends Driver {
 		}
 		Connection connection = connectWithSettings(url, info);
 		try {
-			EmbeddedH2.protect(connection);
+			if (H2Recovery.isCandidate(url)) {
+				EmbeddedH2.protectIfUsed(connection);
+			}
+			else {
+				EmbeddedH2.protect(connection);
+			}
 			return connection;
 		}
 		catch (SQLException | RuntimeException ex) {

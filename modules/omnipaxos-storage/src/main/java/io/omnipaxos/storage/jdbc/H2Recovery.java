@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,9 @@ public final class H2Recovery {
 	/** Files that were checked while they were closed or did not exist. */
 	private static final Set<Path> lookedAt = new HashSet<>();
 
+	/** URLs of the databases that may have neither logs nor projections. */
+	private static final Set<String> candidates = ConcurrentHashMap.newKeySet();
+
 	private H2Recovery() {
 	}
 
@@ -98,6 +102,23 @@ public final class H2Recovery {
 		if (url != null && fileOf(url) != null) {
 			findLastCommits(url, false);
 		}
+	}
+
+	/**
+	 * Same as {@link #findLastCommits(DataSource)}, for one of several data sources that
+	 * may get the logs. Its commits are only synced once it has logs or projections.
+	 * @param dataSource data source of the database
+	 */
+	public static void findLastCommitsOfCandidate(DataSource dataSource) {
+		findLastCommits(dataSource);
+		String url = urlOf(dataSource);
+		if (url != null && fileOf(url) != null) {
+			candidates.add(url);
+		}
+	}
+
+	static boolean isCandidate(String url) {
+		return candidates.contains(url);
 	}
 
 	/**
@@ -209,6 +230,7 @@ public final class H2Recovery {
 		if (fileOf(url) == null) {
 			return;
 		}
+		candidates.remove(url);
 		DataSource pool = unwrapped(dataSource);
 		try {
 			Class<?> type = pool.getClass();
