@@ -87,6 +87,16 @@ public final class OmniPaxosAutoConfiguration {
 		return new FormerCommits();
 	}
 
+	@Bean
+	static H2MigrationCheck omniPaxosH2MigrationCheck(ListableBeanFactory beans) {
+		return new H2MigrationCheck(beans);
+	}
+
+	@Bean
+	H2ShutdownOrder omniPaxosH2ShutdownOrder() {
+		return new H2ShutdownOrder();
+	}
+
 	/** Also if the auto-configuration of another mode is excluded, or backs off. */
 	@Bean
 	@ConditionalOnMissingBean

@@ -56,7 +56,8 @@ class IntrospectionTests {
 			""";
 
 	private static final String PRIVATE_MEMBERS = """
-			autoconfigure.jdbc.H2ShutdownOrder: Spring Boot does not tell whether it closes a context at the exit
+			autoconfigure.H2MigrationCheck: Spring's initializers of a schema don't publish their data sources
+			autoconfigure.H2ShutdownOrder: Spring Boot does not tell whether it closes a context at the exit
 			cache.KeyFields: hashes a key by its fields, as its hash code may differ between JVMs
 			cache.Slots: gives equal keys the same slot in every JVM
 			cache.ValueDigest: compares values by their fields, as equals often compares only an ID

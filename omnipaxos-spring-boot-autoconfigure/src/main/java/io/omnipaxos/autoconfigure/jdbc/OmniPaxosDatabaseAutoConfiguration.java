@@ -66,11 +66,6 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 	}
 
 	@Bean
-	H2ShutdownOrder omniPaxosH2ShutdownOrder() {
-		return new H2ShutdownOrder();
-	}
-
-	@Bean
 	@DependsOnDatabaseInitialization
 	DatabaseFormation omniPaxosFormation(OmniPaxosProperties properties, OmniPaxosJdbcProperties jdbc,
 			@OmniPaxosDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,

@@ -53,11 +53,6 @@ public final class OmniPaxosJdbcStorageAutoConfiguration {
 	}
 
 	@Bean
-	H2ShutdownOrder omniPaxosH2ShutdownOrder() {
-		return new H2ShutdownOrder();
-	}
-
-	@Bean
 	@ConditionalOnMissingBean
 	@Conditional(OnSchemaInitialization.class)
 	OmniPaxosDataSourceScriptDatabaseInitializer omniPaxosDataSourceScriptDatabaseInitializer(

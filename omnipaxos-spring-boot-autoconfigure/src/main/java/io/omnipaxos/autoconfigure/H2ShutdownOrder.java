@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure.jdbc;
+package io.omnipaxos.autoconfigure;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
@@ -16,7 +16,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Runs the shutdown hook of H2 after the application has stopped. The JVM runs all hooks
- * at once, so H2 would close its database while the node completes its last writes.
+ * at once, so H2 would close its database while logs, projections and jobs still write.
  * <p>
  * H2 has no API for this. Adding {@code DB_CLOSE_ON_EXIT=FALSE} to the user's URL is no
  * alternative: H2 refuses that with {@code AUTO_SERVER}, and never closes a file that has
@@ -26,13 +26,12 @@ final class H2ShutdownOrder implements ApplicationListener<ContextRefreshedEvent
 
 	private static final Logger logger = LoggerFactory.getLogger(H2ShutdownOrder.class);
 
-	/** H2 has registered its hook by now, as the node has opened the database. */
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		try {
 			Thread hook = EmbeddedH2.shutdownHook(event.getApplicationContext().getClassLoader());
-			if (hook != null && isClosedAtExit(event.getApplicationContext())
-					&& Runtime.getRuntime().removeShutdownHook(hook)) {
+			if (hook != null && isClosedAtExit(event.getApplicationContext())) {
+				EmbeddedH2.withdraw(hook);
 				SpringApplication.getShutdownHandlers().add(hook);
 			}
 		}

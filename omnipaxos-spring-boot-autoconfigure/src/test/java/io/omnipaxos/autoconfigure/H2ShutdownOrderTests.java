@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure.jdbc;
+package io.omnipaxos.autoconfigure;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,8 @@ class H2ShutdownOrderTests {
 		Runtime.getRuntime().removeShutdownHook(hook);
 		Runtime.getRuntime().addShutdownHook(hook);
 
-		new SpringApplicationBuilder(H2ShutdownOrder.class).web(WebApplicationType.NONE)
+		new SpringApplicationBuilder(OmniPaxosAutoConfiguration.class).web(WebApplicationType.NONE)
+			.properties("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1", "omnipaxos.storage.type=memory")
 			.registerShutdownHook(bootHasHook)
 			.run()
 			.close();
