@@ -35,17 +35,9 @@ record NodeLogs(List<EntryType<?>> types) {
 	 * Returns the configurations in which logs have started, by the names of the logs.
 	 */
 	Map<String, Integer> begunIn(Map<String, Integer> properties) {
-		return byName("omnipaxos.cluster.begun-in.", properties);
-	}
-
-	/**
-	 * Returns the properties below a prefix by the exact names of their logs.
-	 * @throws InvalidConfigurationPropertyValueException if there is no such log
-	 */
-	<V> Map<String, V> byName(String prefix, Map<String, V> properties) {
-		Map<String, V> values = new HashMap<>();
+		Map<String, Integer> values = new HashMap<>();
 		properties.forEach((key, value) -> {
-			String log = nameOf(prefix, key, value);
+			String log = nameOf("omnipaxos.cluster.begun-in.", key, value);
 			if (log.equals(key)) {
 				values.putIfAbsent(log, value);
 			}
@@ -57,7 +49,11 @@ record NodeLogs(List<EntryType<?>> types) {
 		return values;
 	}
 
-	private String nameOf(String prefix, String key, Object value) {
+	/**
+	 * Returns the exact name of the log that a key below a prefix stands for.
+	 * @throws InvalidConfigurationPropertyValueException if there is no such log
+	 */
+	String nameOf(String prefix, String key, Object value) {
 		List<String> own = this.types.stream().map(EntryType::name).toList();
 		List<String> names = Stream.concat(own.stream(), LATER.stream()).toList();
 		if (names.contains(key)) {

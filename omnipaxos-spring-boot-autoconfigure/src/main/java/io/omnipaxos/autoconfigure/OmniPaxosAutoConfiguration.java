@@ -140,7 +140,7 @@ public final class OmniPaxosAutoConfiguration {
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
 			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
 			RetainProperties retain, ObjectProvider<DeclaredRetentions> declared, ClusterMode mode,
-			ClusterFormation formation) {
+			ClusterFormation formation, Environment environment) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
@@ -156,7 +156,7 @@ public final class OmniPaxosAutoConfiguration {
 		NodeLogs named = new NodeLogs(types);
 		named.begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
 		types.forEach(builder::log);
-		retain.applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions());
+		retain.applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(), environment);
 		Long snapshotEvery = properties.storage().snapshotEvery();
 		if (snapshotEvery != null) {
 			builder.snapshotEvery(snapshotEvery);

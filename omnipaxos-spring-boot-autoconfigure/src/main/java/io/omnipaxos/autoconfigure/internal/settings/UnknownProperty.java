@@ -97,9 +97,20 @@ public record UnknownProperty(String key, String nearest, boolean misspelt) {
 					|| endsWith(typed, elementsOf(name)))
 			.min(Comparator.comparingInt((ConfigurationPropertyName name) -> distance(typed, elementsOf(name)))
 				.thenComparingInt((name) -> edits(lettersOf(setting.name()), lettersOf(name))))
-			.map((name) -> new UnknownProperty(setting.key(), name.toString(),
+			.map((name) -> new UnknownProperty(setting.key(), adviceFor(setting.name(), name),
 					surelyOurs ? distance(typed, elementsOf(name)) <= TYPO
 							: hasTheWords(setting.name(), name) || isMisplaced(setting.name(), name, known)));
+	}
+
+	/**
+	 * The retentions of workflows and states delete other data than that of a log, so
+	 * they are only suggested for a key that names them.
+	 */
+	private static String adviceFor(ConfigurationPropertyName key, ConfigurationPropertyName nearest) {
+		String typed = lettersOf(key);
+		boolean ofLog = nearest.getLastElement(Form.UNIFORM).equals("retention")
+				&& edits(typed, lettersOf(nearest)) > TYPO && !typed.matches(".*(work|job|state).*ret.*");
+		return ofLog ? PREFIX + ".retain" : nearest.toString();
 	}
 
 	private static boolean endsWith(List<String> typed, List<String> known) {

@@ -43,6 +43,12 @@ class UnknownPropertyTests {
 			OMNIPAXOS_DISCOVERY,                omnipaxos.cluster.discovery,  true
 			omnipaxos.secret,                   omnipaxos.transport.secret,   true
 			omnipaxos.storage.path,             omnipaxos.storage.file.path,  true
+			omnipaxos.retention,                omnipaxos.retain,             true
+			omnipaxos.retention.keyValue,       omnipaxos.retain,             true
+			omnipaxos.log.retension.workItem,   omnipaxos.retain,             true
+			OMNIPAXOS_RETENTION_KEYVALUE,       omnipaxos.retain,             false
+			omnipaxos.wrok.retention,           omnipaxos.work.retention,     true
+			omnipaxos.workflows.retention,      omnipaxos.work.retention,     true
 			OMNIPAXOS_ELECTION_TIME,            omnipaxos.election-timeout,   false
 			""")
 	void anUnknownKeyHasTheNearestProperty(String key, String nearest, boolean misspelt) {
