@@ -46,6 +46,7 @@ class IntrospectionTests {
 			""";
 
 	private static final String CLASS_FILES = """
+			autoconfigure.diagnostics.MissingWorkModuleCheck: reflection hides an annotation whose class is missing
 			autoconfigure.internal.settings.KnownProperties: only locates its own jar, for the metadata in it
 			node.state.CodeVersion: tells the versions of a state's code apart by a digest
 			node.state.InexactMath: finds calls whose results depend on the processor

@@ -51,6 +51,8 @@ class WithoutWorkflowsTests {
 			assertThat(get(http, "/actuator/omnipaxos/console/cluster")).contains("\"cluster\":\"kv\"");
 			assertThat(get(http, "/actuator/omnipaxos/console/inventory")).contains("Application.report");
 			assertThat(contentOf(output())).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
+			await().untilAsserted(() -> assertThat(contentOf(output()))
+				.containsOnlyOnce("Receipts.send has no effect, because the module omnipaxos-work is missing"));
 		}
 		finally {
 			store.destroyForcibly().waitFor();
@@ -93,8 +95,17 @@ class WithoutWorkflowsTests {
 		return http.get().uri(path).retrieve().body(String.class);
 	}
 
+	/** Stands for a library of the application. */
+	static class Receipts {
+
+		@Durable(name = "receipts.send")
+		void send(String order) {
+		}
+
+	}
+
 	/** Adds a method with a role, as those are checked for {@link Durable @Durable}. */
-	static class Application {
+	static class Application extends Receipts {
 
 		public static void main(String[] args) {
 			new SpringApplicationBuilder(KvApplication.class, Application.class)
