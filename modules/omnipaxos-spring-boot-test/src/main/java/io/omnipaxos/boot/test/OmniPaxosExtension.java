@@ -3,6 +3,7 @@ package io.omnipaxos.boot.test;
 import java.util.List;
 
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -13,9 +14,18 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.test.context.AnnotatedClassFinder;
 
 /** Manages the cluster of a test class with {@link OmniPaxosTest @OmniPaxosTest}. */
-class OmniPaxosExtension implements ParameterResolver, AfterEachCallback {
+class OmniPaxosExtension implements BeforeAllCallback, ParameterResolver, AfterEachCallback {
 
 	private static final Namespace NAMESPACE = Namespace.create(OmniPaxosExtension.class);
+
+	@Override
+	public void beforeAll(ExtensionContext context) {
+		if (owner(context).equals(context)) {
+			// This extension was not called for the classes around the annotated one.
+			context.getEnclosingTestClasses().forEach(IgnoredAnnotations::warnOfThoseIn);
+		}
+		IgnoredAnnotations.warnOfThoseIn(context.getRequiredTestClass());
+	}
 
 	@Override
 	public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -31,6 +31,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * fraction of a second. An H2 database of the application is replaced by one in memory
  * for each node. All tests of a class share the nodes and their data. After each test,
  * links are restored, and killed nodes are restarted.
+ * <p>
+ * Spring's test annotations, such as {@code @ActiveProfiles} and {@code @MockitoBean},
+ * have no effect on the nodes, and cause a warning. Use {@link #properties()} and
+ * {@link #classes()} instead.
  *
  * @since 0.1.0
  */
@@ -52,13 +56,16 @@ public @interface OmniPaxosTest {
 
 	/**
 	 * Properties of every node, such as {@code shop.opening-hours=always}. The pid of the
-	 * node is in <code>${omnipaxos.server.pid}</code>.
+	 * node is in <code>${omnipaxos.server.pid}</code>. They override the settings of the
+	 * application, and the defaults of the test, such as its short timeouts.
 	 */
 	String[] properties() default {};
 
 	/**
 	 * Whether each node has a web server, on a free port. The node's
-	 * {@link TestCluster#context(long) context} has it as {@code local.server.port}.
+	 * {@link TestCluster#context(long) context} has it as {@code local.server.port}. If
+	 * the management port is taken, the node gets a free one, which is in
+	 * {@code local.management.port}.
 	 */
 	boolean web() default false;
 

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
@@ -20,6 +21,7 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -50,6 +52,8 @@ final class TestNode {
 
 	private final StorageFactory storage;
 
+	private final ManagementPort managementPort = new ManagementPort();
+
 	private volatile @Nullable ConfigurableApplicationContext context;
 
 	TestNode(long pid, List<Long> cluster, LocalNetwork network, InstantSource clock, List<Class<?>> classes,
@@ -60,12 +64,20 @@ final class TestNode {
 		this.classes = classes;
 		this.web = web;
 		this.storage = new MemoryStorageFactory("node-" + pid, 0);
-		List.of("omnipaxos.server.pid=" + pid,
-				"omnipaxos.cluster.nodes=" + cluster.stream().map(String::valueOf).collect(Collectors.joining(",")),
-				"omnipaxos.election-timeout=200ms", "omnipaxos.resend-timeout=200ms", "server.port=0",
-				"spring.jmx.enabled=false", "spring.main.banner-mode=off")
+		// Spring would join the values of an argument that is given twice.
+		List<ConfigurationPropertyName> overridden = properties.stream().map(TestNode::nameOf).toList();
+		Stream
+			.of("omnipaxos.server.pid=" + pid,
+					"omnipaxos.cluster.nodes=" + cluster.stream().map(String::valueOf).collect(Collectors.joining(",")),
+					"omnipaxos.election-timeout=200ms", "omnipaxos.resend-timeout=200ms", "server.port=0",
+					"spring.jmx.enabled=false", "spring.main.banner-mode=off")
+			.filter((property) -> !overridden.contains(nameOf(property)))
 			.forEach((property) -> this.arguments.add("--" + property));
 		properties.forEach((property) -> this.arguments.add("--" + property));
+	}
+
+	private static ConfigurationPropertyName nameOf(String property) {
+		return ConfigurationPropertyName.adapt(property.split("=", 2)[0], '.');
 	}
 
 	boolean isRunning() {
@@ -133,6 +145,9 @@ final class TestNode {
 		// Is not closed with the context, because the node may be restarted.
 		created.registerBean("omniPaxosTestStorage", StorageFactory.class, () -> this.storage,
 				(definition) -> definition.setDestroyMethodName(""));
+		if (this.web) {
+			this.managementPort.choose(created.getEnvironment());
+		}
 		String url = created.getEnvironment().getProperty("spring.datasource.url", "");
 		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:")) {
 			int settings = url.indexOf(';');
@@ -155,6 +170,7 @@ final class TestNode {
 		if (running != null) {
 			running.close();
 		}
+		this.managementPort.release();
 	}
 
 }
