@@ -69,7 +69,7 @@ final class ClusterReports {
 	List<Entry> gather(String log) {
 		NodeId self = this.node.config().server().pid();
 		Map<Long, Entry> entries = new TreeMap<>();
-		entries.put(self.value(), entry(self, 0L, this.here.report(log)));
+		entries.put(self.value(), entry(self, 0L, this.here.report(log), false));
 		List<Told> peers = new ArrayList<>();
 		for (NodeId peer : peers(log)) {
 			Told latest = this.told.computeIfAbsent(new Asked(peer, log), (asked) -> new Told(peer));
@@ -96,9 +96,9 @@ final class ClusterReports {
 		return this.here.voters().changes(System.nanoTime());
 	}
 
-	private Entry entry(NodeId node, @Nullable Long ageMillis, @Nullable ConsoleReport report) {
+	private Entry entry(NodeId node, @Nullable Long ageMillis, @Nullable ConsoleReport report, boolean unanswered) {
 		return new Entry(node.value(), this.node.nameOf(node), this.node.configuration().nodes().contains(node),
-				ageMillis, report);
+				ageMillis, report, unanswered);
 	}
 
 	/** The other members, and nodes without a vote that follow the log. */
@@ -130,8 +130,10 @@ final class ClusterReports {
 	 * @param votes whether it is a voter
 	 * @param ageMillis time since its report, or {@code null} if there is none
 	 * @param report its last report
+	 * @param unanswered whether the last request for a report has failed or timed out
 	 */
-	record Entry(long pid, String name, boolean votes, @Nullable Long ageMillis, @Nullable ConsoleReport report) {
+	record Entry(long pid, String name, boolean votes, @Nullable Long ageMillis, @Nullable ConsoleReport report,
+			boolean unanswered) {
 	}
 
 	private record Asked(NodeId peer, String log) {
@@ -145,6 +147,8 @@ final class ClusterReports {
 		private volatile @Nullable ConsoleReport report;
 
 		private volatile long reportNanos;
+
+		private volatile boolean unanswered;
 
 		private long askedNanos;
 
@@ -166,7 +170,8 @@ final class ClusterReports {
 				.thenAcceptAsync((answer) -> {
 					this.report = JSON.readValue(answer, ConsoleReport.class);
 					this.reportNanos = System.nanoTime();
-				}, DaemonThread::run);
+				}, DaemonThread::run)
+				.whenComplete((done, failure) -> this.unanswered = failure != null);
 		}
 
 		synchronized CompletableFuture<Void> underWay() {
@@ -176,7 +181,7 @@ final class ClusterReports {
 		Entry entry() {
 			ConsoleReport latest = this.report;
 			Long age = (latest != null) ? (System.nanoTime() - this.reportNanos) / 1_000_000 : null;
-			return ClusterReports.this.entry(this.pid, age, latest);
+			return ClusterReports.this.entry(this.pid, age, latest, this.unanswered);
 		}
 
 	}

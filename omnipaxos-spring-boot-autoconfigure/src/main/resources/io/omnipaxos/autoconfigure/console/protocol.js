@@ -45,9 +45,12 @@ function lateBy(node, nodes) {
 }
 
 export function state(node, nodes) {
+	if (!node.fresh && node.heard && !node.unanswered) {
+		return { kind: node.leads ? 'good' : 'calm', text: node.leads ? 'Leader' : 'Running', why: 'This page is waiting for its report.' };
+	}
 	if (!node.fresh && node.heard) {
 		return { kind: node.leads ? 'good' : 'warn', text: node.leads ? 'Leader' : 'No report',
-			why: 'The node is running, but sends no report. Its version may have no console.' };
+			why: 'The node is running, but sends no report. It may be overloaded, or have its console turned off.' };
 	}
 	if (!node.fresh) {
 		return { kind: 'bad', text: 'Unreachable', why: node.ageMillis === null ? 'This node has never reached it.' : `Last report ${span(node.ageMillis)} ago.` };
@@ -85,7 +88,8 @@ export function verdict(nodes) {
 			: 'There is no leader. Writes wait until one is elected.' };
 	}
 	if (troubled.length === 0) {
-		return { kind: 'good', text: `${label(leader.name)} leads, and ${nodes.length === 1 ? 'is the only node' : `all ${nodes.length} nodes are up to date`}.` };
+		const standing = nodes.every((node) => node.fresh) ? 'up to date' : 'running';
+		return { kind: 'good', text: `${label(leader.name)} leads, and ${nodes.length === 1 ? 'is the only node' : `all ${nodes.length} nodes are ${standing}`}.` };
 	}
 	return { kind: 'warn', text: `${label(leader.name)} leads, and writes continue. ` + troubled.map((node) =>
 		`${label(node.name)}: ${state(node, nodes).text.toLowerCase()}.`).join(' ') };

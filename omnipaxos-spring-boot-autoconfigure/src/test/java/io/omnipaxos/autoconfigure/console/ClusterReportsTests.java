@@ -66,6 +66,19 @@ class ClusterReportsTests {
 		}
 	}
 
+	@Test
+	void aMissingReportIsOnlyAProblemOnceItsRequestHasTimedOut() {
+		try (OmniPaxosNode here = start(1); OmniPaxosNode there = start(2)) {
+			there.exchange().answer("report", (from, question) -> new CompletableFuture<>());
+			here.log(WORDS).append("connected").join();
+			ClusterReports reports = new ClusterReports(here,
+					new NodeObserver(here, this.scheduler, new LeaderChanges(), new NodeHealth(here)));
+
+			assertThat(reports.gather("words").get(1).unanswered()).isFalse();
+			Awaitility.await().until(() -> reports.gather("words").get(1).unanswered());
+		}
+	}
+
 	private OmniPaxosNode start(int pid) {
 		OmniPaxosNode node = OmniPaxosNode
 			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2), ServerConfig.of(new NodeId(pid))))
