@@ -22,8 +22,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
 
 /**
- * Explains why requests to the endpoint are refused: by Spring Security, or because the
- * endpoint is read-only.
+ * Explains why requests to the endpoint are refused: by Spring Security, because the
+ * endpoint is read-only, or because their body can't be read.
  */
 @ManagementContextConfiguration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
@@ -51,6 +51,12 @@ class RefusalManagementConfiguration {
 		FilterRegistrationBean<Filter> registration = register(new ReadOnlyFilter(ENDPOINT), web, mappers, mvc);
 		registration.setEnabled(access.accessFor(ENDPOINT, Access.READ_ONLY) != Access.UNRESTRICTED);
 		return registration;
+	}
+
+	@Bean
+	FilterRegistrationBean<Filter> omniPaxosUnreadableBodyFilter(WebEndpointProperties web,
+			ObjectProvider<PathMapper> mappers, DispatcherServletPath mvc) {
+		return register(new UnreadableBodyFilter(), web, mappers, mvc);
 	}
 
 	/** A log has one more segment. The console below answers itself. */

@@ -116,6 +116,14 @@ class ConsoleTests {
 				"The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause', 'resume' or 'forget'");
 	}
 
+	@Test
+	void theEndpointSaysWhatToSendInsteadOfAList() {
+		HttpResponse<String> answer = cluster.post(1, "/actuator/omnipaxos", "{\"add\":[4]}");
+
+		assertThat(answer.statusCode()).isEqualTo(400);
+		assertThat(answer.body()).contains("without lists", "\\\"4,5\\\"");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "null", "{}", "[]", "\"lead\"", "{\"operation\":null}", "{\"operation\":\"add\"}",
 			"{\"operation\":\"remove\"}", "{\"operation\":\"drain\",\"node\":-1}",
