@@ -95,6 +95,9 @@ final class Delivery<T> {
 			give(new LogEntry.Trimmed<>(to), to);
 			return;
 		}
+		if (this.target instanceof ResumingListener<T> resuming && skipToCheckpoint(resuming, to)) {
+			return;
+		}
 		List<Entry> entries = stored().entries(this.position, to,
 				(this.target instanceof Watch<T>) ? PIECE_BYTES_OF_WATCH : PIECE_BYTES);
 		if (entries.isEmpty()) {
@@ -103,6 +106,20 @@ final class Delivery<T> {
 		else {
 			deliver(this.position, entries);
 		}
+	}
+
+	/** Returns whether there were entries to skip. */
+	private boolean skipToCheckpoint(ResumingListener<T> resuming, long to) {
+		if (resuming.checkpoint().get().isEmpty()) {
+			// The listener reads and checks its checkpoint in its first call.
+			give(new LogEntry.Trimmed<>(this.position), this.position);
+		}
+		long end = Math.min(to, resuming.checkpoint().get().orElse(0));
+		boolean skips = end > this.position;
+		if (skips) {
+			give(new LogEntry.Trimmed<>(end), end);
+		}
+		return skips;
 	}
 
 	private void deliverCompacted() {

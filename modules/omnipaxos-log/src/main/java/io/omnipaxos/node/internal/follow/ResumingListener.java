@@ -7,8 +7,8 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.LogListener;
 
 /**
- * A listener that follows from index 0, and skips the entries before its checkpoint. So
- * it is not as far behind as its subscription.
+ * A listener that follows from index 0, and continues at its checkpoint. Stored entries
+ * before the checkpoint are not read, and are passed as {@link LogEntry.Trimmed}.
  *
  * @param <T> type of the entries
  * @param target the listener
