@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.spring.event.ProjectionMethod.Transaction;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
+import io.omnipaxos.spring.internal.PersistenceContexts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -101,33 +103,66 @@ final class EventMethods {
 	 * Passes events on in one transaction, and returns what that returns.
 	 * @param swallowed returns what to throw for a failure that advice has swallowed
 	 */
-	boolean take(List<? extends Event<?>> events, Transaction transaction, UnaryOperator<Exception> swallowed) {
+	boolean take(List<? extends Event<?>> events, Transaction transaction, UnaryOperator<Exception> swallowed,
+			Progress progress) {
 		List<Call> calls = calls(events);
 		if (calls.size() == 1) {
 			return calls.get(0).method().call(calls.get(0).argument(), transaction, swallowed);
 		}
-		boolean moved = transaction.run(() -> calls.forEach((call) -> call.method().call(call.argument())));
+		boolean moved = transaction.run(() -> make(calls, progress));
 		calls.forEach((call) -> call.method().afterCommit(call.argument()));
 		return moved;
+	}
+
+	/**
+	 * Each node has other batches, so a command must not see the entities of the previous
+	 * one.
+	 */
+	private static void make(List<Call> calls, Progress progress) {
+		long previous = Long.MAX_VALUE;
+		for (Call call : calls) {
+			if (call.first() > previous) {
+				PersistenceContexts.flushAndClear();
+			}
+			progress.at(call.first());
+			call.method().call(call.argument());
+			previous = call.last();
+		}
 	}
 
 	/** Keeps the order of the events, and passes as many at once as possible. */
 	private List<Call> calls(List<? extends Event<?>> events) {
 		List<Call> calls = new ArrayList<>();
-		int from = 0;
-		while (from < events.size()) {
-			List<Taking> concerned = takingOf(events.get(from));
-			int to = from + 1;
-			while (to < events.size() && takingOf(events.get(to)).equals(concerned)) {
-				to++;
-			}
-			for (Taking one : concerned) {
-				one.arguments(events.subList(from, to))
-					.forEach((argument) -> calls.add(new Call(one.method(), argument)));
-			}
-			from = to;
-		}
+		runs(events, this::takingOf).forEach((run) -> addCalls(takingOf(run.get(0)), run, calls));
 		return calls;
+	}
+
+	/**
+	 * Methods for single events take turns command by command, as they do in batches of
+	 * one. A method for a list only joins them if its turn is between theirs.
+	 */
+	private static void addCalls(List<Taking> methods, List<? extends Event<?>> events, List<Call> calls) {
+		List<Boolean> many = methods.stream().map((method) -> method.parameter().many()).toList();
+		int from = Math.max(many.indexOf(false), 0);
+		int to = many.lastIndexOf(false) + 1;
+		methods.subList(0, from).forEach((method) -> method.addCalls(events, calls));
+		for (List<? extends Event<?>> command : runs(events, Event::index)) {
+			methods.subList(from, to).forEach((method) -> method.addCalls(command, calls));
+		}
+		methods.subList(to, methods.size()).forEach((method) -> method.addCalls(events, calls));
+	}
+
+	/** Divides events wherever their key changes. */
+	private static List<List<? extends Event<?>>> runs(List<? extends Event<?>> events, Function<Event<?>, ?> key) {
+		List<List<? extends Event<?>>> runs = new ArrayList<>();
+		int from = 0;
+		for (int to = 1; to <= events.size(); to++) {
+			if (to == events.size() || !key.apply(events.get(to)).equals(key.apply(events.get(from)))) {
+				runs.add(events.subList(from, to));
+				from = to;
+			}
+		}
+		return runs;
 	}
 
 	private List<Taking> takingOf(Event<?> event) {
@@ -156,16 +191,22 @@ final class EventMethods {
 			return this.parameter.type();
 		}
 
-		/** Returns the argument of each call for some events. */
-		List<Object> arguments(List<? extends Event<?>> events) {
-			List<Object> arguments = new ArrayList<>(events.size());
-			events.forEach((event) -> arguments.add(this.parameter.argument(event)));
-			return this.parameter.many() ? List.<Object>of(arguments) : arguments;
+		void addCalls(List<? extends Event<?>> events, List<Call> calls) {
+			if (this.parameter.many()) {
+				List<Object> all = new ArrayList<>(events.size());
+				events.forEach((event) -> all.add(this.parameter.argument(event)));
+				calls.add(new Call(this.method, all, events.get(0).index(), events.get(events.size() - 1).index()));
+			}
+			else {
+				events.forEach((event) -> calls
+					.add(new Call(this.method, this.parameter.argument(event), event.index(), event.index())));
+			}
 		}
 
 	}
 
-	private record Call(ProjectionMethod method, Object argument) {
+	/** A call, with the indexes of its first and last command. */
+	private record Call(ProjectionMethod method, Object argument, long first, long last) {
 	}
 
 }

@@ -204,6 +204,7 @@ public final class Projections implements SmartLifecycle {
 		if (this.guard != null) {
 			this.guard.stop();
 		}
+		this.projections.values().forEach((projection) -> projection.source().projector().progress().stop());
 		this.projections.values().forEach((projection) -> projection.subscription().close());
 		this.running = false;
 	}

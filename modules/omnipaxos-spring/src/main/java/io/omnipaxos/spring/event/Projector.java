@@ -46,6 +46,8 @@ final class Projector {
 
 	private final Gap gap;
 
+	private final Progress progress = new Progress();
+
 	/** Position in the table, or {@code null} while it is not known. */
 	private @Nullable Position position;
 
@@ -92,6 +94,10 @@ final class Projector {
 
 	Gap gap() {
 		return this.gap;
+	}
+
+	Progress progress() {
+		return this.progress;
 	}
 
 	Standby standby() {
@@ -296,6 +302,7 @@ final class Projector {
 			if (wanted.isEmpty()) {
 				return;
 			}
+			this.progress.at(wanted.get(0).index());
 			if (this.standby.waitsFor(wanted.get(0).index())) {
 				this.position = null;
 				return;
@@ -323,10 +330,11 @@ final class Projector {
 		this.position = null;
 		try {
 			warnOfAdvice(events);
-			noteMove(to,
-					this.methods.take(events, (work) -> this.positions.move(from, to, work), this::explainSwallowed));
+			noteMove(to, this.methods.take(events, (work) -> this.positions.move(from, to, work),
+					this::explainSwallowed, this.progress));
 		}
 		catch (RuntimeException ex) {
+			this.progress.checkRunning();
 			if (!single && !isOutage(ex)) {
 				this.suspectedUntil = Math.max(this.suspectedUntil, end);
 				return;

@@ -36,20 +36,37 @@ public final class PersistenceContexts {
 		}
 	}
 
+	/** Writes the changes of the current transaction, and detaches its entities. */
+	public static void flushAndClear() {
+		if (JPA) {
+			Jpa.flushAndClear();
+		}
+	}
+
 	private static boolean isPresent(String name) {
 		return ClassUtils.isPresent(name, PersistenceContexts.class.getClassLoader());
 	}
 
 	private static final class Jpa {
 
+		static void flushAndClear() {
+			for (EntityManager entities : open().filter(EntityManager::isJoinedToTransaction).toList()) {
+				entities.flush();
+				entities.clear();
+			}
+		}
+
 		static Stream<Object> delegates() {
+			return open().map(EntityManager::getDelegate);
+		}
+
+		private static Stream<EntityManager> open() {
 			return TransactionSynchronizationManager.getResourceMap()
 				.values()
 				.stream()
 				.filter(EntityManagerHolder.class::isInstance)
 				.map((holder) -> ((EntityManagerHolder) holder).getEntityManager())
-				.filter(EntityManager::isOpen)
-				.map(EntityManager::getDelegate);
+				.filter(EntityManager::isOpen);
 		}
 
 	}
