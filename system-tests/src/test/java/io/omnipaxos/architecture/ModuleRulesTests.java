@@ -59,7 +59,7 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring", List.of("core", "support", "node", "work", "spring")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("core", "support", "storage", "node", "http", "work", "spring", "autoconfigure")), //
-			Map.entry("omnipaxos-spring-boot-test", List.of("core", "support", "node", "autoconfigure", "boot.test")), //
+			Map.entry("omnipaxos-spring-boot-test", List.of("core", "support", "node", "spring", "autoconfigure", "boot.test")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("core", "support", "node", "spring", "autoconfigure", "cache")), //
 			Map.entry("omnipaxos-spring-boot-starter-messaging",
@@ -89,7 +89,8 @@ class ModuleRulesTests {
 							"io.omnipaxos.storage.internal.url", "io.omnipaxos.node.internal.inspect",
 							"io.omnipaxos.work.internal", "io.omnipaxos.support.internal.shared",
 							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal",
-							"io.omnipaxos.spring.internal.jdbc")), //
+							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.tables")), //
+			Map.entry("omnipaxos-spring-boot-test", List.of("io.omnipaxos.spring.internal.tables")), //
 			Map.entry("omnipaxos-simulation",
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",

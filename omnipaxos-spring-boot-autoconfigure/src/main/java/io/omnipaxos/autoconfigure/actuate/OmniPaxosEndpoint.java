@@ -8,18 +8,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.OperationResponseBody;
-import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
-import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
-import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
-import org.springframework.boot.actuate.endpoint.annotation.Selector;
-import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-
 import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
 import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -31,6 +19,18 @@ import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.spring.internal.tables.NodeTables;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
  * {@link Endpoint @Endpoint} to show what this node knows about its logs and its peers,
@@ -65,7 +65,7 @@ public class OmniPaxosEndpoint {
 	 * @param states replicated states on the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states) {
-		this(new Operations(node, states, null, new Backups(node, true)), tickInterval, null);
+		this(new Operations(node, states, null, new Backups(node, true), new NodeTables()), tickInterval, null);
 	}
 
 	OmniPaxosEndpoint(Operations operations, Duration tickInterval, @Nullable NodeHealth health) {
@@ -108,10 +108,12 @@ public class OmniPaxosEndpoint {
 	 * @param operation {@code snapshot}, {@code trim}, {@code lead}, {@code renew} to
 	 * replace a replicated state of this node by that of another node,
 	 * {@code reset-time}, {@code pause} and {@code resume} for a listener on this node,
-	 * or {@code forget} for an effect that no node has any more
+	 * {@code forget} for an effect that no node has any more, {@code compare} for the
+	 * tables of all projections, or {@code rebuild} for those of this log on this node
 	 * @param node pid of the next leader
 	 * @param index first index to keep when the log is trimmed
-	 * @param listener name of the listener to pause or resume, or of the effect
+	 * @param listener name of the listener to pause or resume, of the effect, or of the
+	 * only projection to rebuild
 	 * @return the result, or the reason of a failure; nothing if the node does not have
 	 * the log
 	 */

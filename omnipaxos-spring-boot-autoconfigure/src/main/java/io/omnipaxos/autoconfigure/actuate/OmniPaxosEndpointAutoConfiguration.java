@@ -6,6 +6,7 @@ import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -33,9 +34,9 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	OmniPaxosEndpoint omniPaxosEndpoint(OmniPaxosNode node, OmniPaxosProperties properties,
 			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
-			Environment environment) {
-		return new OmniPaxosEndpoint(
-				new Operations(node, states::stream, guard.getIfAvailable(), Backups.asConfigured(node, environment)),
+			ObjectProvider<NodeTables> tables, Environment environment) {
+		return new OmniPaxosEndpoint(new Operations(node, states::stream, guard.getIfAvailable(),
+				Backups.asConfigured(node, environment), tables.getIfAvailable(NodeTables::new)),
 				properties.tickInterval(), watch.health());
 	}
 

@@ -5,6 +5,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -29,6 +30,11 @@ public final class OmniPaxosMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	OmniPaxosMetrics omniPaxosMetrics(OmniPaxosNode node, ObjectProvider<Replicated<?>> states, ProgressWatch watch) {
 		return new OmniPaxosMetrics(node, states::stream, watch.health());
+	}
+
+	@Bean
+	TableMetrics omniPaxosTableMetrics(ObjectProvider<NodeTables> tables) {
+		return new TableMetrics(tables);
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import io.omnipaxos.node.internal.inspect.TrimCheck;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,9 +41,10 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * @param states replicated states on it
  * @param guard holds writes after an empty start, or {@code null}
  * @param backups takes backups of it
+ * @param tables the tables that its projections name
  */
 record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable EmptyStartGuard guard,
-		Backups backups) {
+		Backups backups, NodeTables tables) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Operations.class);
 
@@ -166,10 +169,24 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 			case "reset-time" -> awaiting("reset the time of " + name, () -> state(name, operation).resetTime(),
 					"Commands of %s now get the time of the clocks".formatted(name))
 				.advisedIf(reports(List.of(log), HealthCode.CLOCK_OFF, HealthCode.STATE_FAILED));
+			case "compare" -> compare(log);
+			case "rebuild" -> rebuild(log, null);
 			case "pause", "resume", "forget" -> invalid("'%s' needs the name of a 'listener'".formatted(operation));
 			default -> invalid("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause',"
-					+ " 'resume' or 'forget', and not '" + operation + "'");
+					+ " 'resume', 'forget', 'compare' or 'rebuild', and not '" + operation + "'");
 		};
+	}
+
+	private Operation<OperationAnswer> compare(ReplicatedLog<?> log) {
+		return awaiting("compare the tables", this.tables::compare, Function.identity())
+			.advisedIf(reports(List.of(log), HealthCode.TABLES_DIVERGED, HealthCode.TABLES_DIFFER));
+	}
+
+	private Operation<OperationAnswer> rebuild(ReplicatedLog<?> log, @Nullable String projection) {
+		String owner = (projection != null) ? ForeignText.of(projection) : log.name();
+		return awaiting("build the tables of %s again".formatted(owner), () -> this.tables.rebuild(log, projection),
+				"This node has built the tables of %s again".formatted(owner))
+			.advisedIf(reports(List.of(log), HealthCode.TABLES_DIVERGED));
 	}
 
 	private Operation<OperationAnswer> trim(ReplicatedLog<?> log, long index) {
@@ -199,7 +216,10 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 				awaiting("forget the effect " + shown, () -> state(log.name(), operation).effects().forget(listener),
 						"No event of %s is open for %s any more".formatted(log.name(), shown))
 					.advisedIf(reports(List.of(log), HealthCode.EFFECT_BEHIND));
-			default -> invalid("A 'listener' can 'pause', 'resume' or 'forget', and not '%s'".formatted(operation));
+			case "compare" -> compare(log);
+			case "rebuild" -> rebuild(log, listener);
+			default ->
+				invalid("A 'listener' can 'pause', 'resume', 'rebuild' or 'forget', and not '%s'".formatted(operation));
 		};
 	}
 
@@ -219,12 +239,17 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 
 	private static Operation<OperationAnswer> awaiting(String what, Supplier<CompletableFuture<Void>> start,
 			String done) {
+		return awaiting(what, start, (nothing) -> done);
+	}
+
+	private static <R> Operation<OperationAnswer> awaiting(String what, Supplier<CompletableFuture<R>> start,
+			Function<R, String> done) {
 		return Operation.of((who) -> {
-			CompletableFuture<Void> future = start.get();
+			CompletableFuture<R> future = start.get();
 			logger.info("{} asked to {}", who, what);
-			return future.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).handle((nothing, failure) -> {
+			return future.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).handle((result, failure) -> {
 				if (failure == null) {
-					return done(done);
+					return done(done.apply(result));
 				}
 				Throwable cause = (failure.getCause() != null) ? failure.getCause() : failure;
 				String reason = (cause instanceof TimeoutException)

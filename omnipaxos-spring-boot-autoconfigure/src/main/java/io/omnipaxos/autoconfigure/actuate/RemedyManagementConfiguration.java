@@ -10,6 +10,7 @@ import io.omnipaxos.autoconfigure.internal.EndpointPath;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 import jakarta.servlet.Filter;
 
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -54,9 +55,11 @@ class RemedyManagementConfiguration {
 
 	@Bean
 	Remedies omniPaxosRemedies(OmniPaxosNode node, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
-			Environment environment, PathMappedEndpoints exposed, EndpointAccessResolver access) {
+			ObjectProvider<NodeTables> tables, Environment environment, PathMappedEndpoints exposed,
+			EndpointAccessResolver access) {
 		return new Remedies(watch.health(),
-				new Operations(node, Stream::empty, guard.getIfAvailable(), Backups.asConfigured(node, environment)),
+				new Operations(node, Stream::empty, guard.getIfAvailable(), Backups.asConfigured(node, environment),
+						tables.getIfAvailable(NodeTables::new)),
 				secretsOf(environment), exposed.getPath(ENDPOINT) != null
 						&& access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED);
 	}

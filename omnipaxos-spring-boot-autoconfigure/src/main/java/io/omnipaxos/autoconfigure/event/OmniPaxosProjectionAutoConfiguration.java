@@ -14,6 +14,7 @@ import io.omnipaxos.spring.event.Effects;
 import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.spring.event.Projections;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,7 +34,7 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = { OmniPaxosAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class })
 @ConditionalOnBean(OmniPaxosNode.class)
-@EnableConfigurationProperties(OmniPaxosProjectionProperties.class)
+@EnableConfigurationProperties({ OmniPaxosProjectionProperties.class, ComparisonProperties.class })
 public final class OmniPaxosProjectionAutoConfiguration {
 
 	@Bean
@@ -41,6 +42,13 @@ public final class OmniPaxosProjectionAutoConfiguration {
 	@ConditionalOnMissingBean
 	Projections omniPaxosProjections(ConfigurableListableBeanFactory beans) {
 		return new Projections(beans);
+	}
+
+	@Bean
+	NodeTables omniPaxosTables(ComparisonProperties properties, ObjectProvider<ProgressWatch> watch) {
+		NodeTables tables = new NodeTables(properties.compareInterval());
+		watch.ifAvailable((found) -> found.health().includeDerived(tables::reason));
+		return tables;
 	}
 
 	@Bean

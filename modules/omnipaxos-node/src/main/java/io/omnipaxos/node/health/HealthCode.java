@@ -101,6 +101,21 @@ public enum HealthCode {
 	/** A replicated state or a listener waits at an entry of a newer version. */
 	UPGRADE_NEEDED(Status.DOWN, "%s"),
 
+	/** The tables of a projection differ from those of a majority. */
+	TABLES_DIVERGED(Status.DOWN, "%s"),
+
+	/** The tables of a projection have to be built again, which fails. */
+	REBUILD_FAILED(Status.DOWN, "%s"),
+
+	/** The tables of a projection catch up after the start, or are being built again. */
+	TABLES_LOADING(Status.DOWN, "%s"),
+
+	/** Tables differ between nodes, and this node keeps serving. */
+	TABLES_DIFFER(Status.UP, "%s"),
+
+	/** The tables of a projection can't be read for a comparison. */
+	TABLES_UNREADABLE(Status.UP, "%s"),
+
 	/** Snapshots fail, so the log keeps growing. */
 	SNAPSHOT_FAILED(Status.UP, "%s"),
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -54,6 +56,8 @@ public final class NodeHealth {
 
 	private final Map<String, PeerAbsence> absences = new ConcurrentHashMap<>();
 
+	private final List<Function<ReplicatedLog<?>, @Nullable HealthReason>> derived = new CopyOnWriteArrayList<>();
+
 	private final LongSupplier clock;
 
 	private volatile long startedAt;
@@ -78,6 +82,15 @@ public final class NodeHealth {
 	 */
 	public void include(Replicated<?> state) {
 		this.states.putIfAbsent(state.log().name(), state);
+	}
+
+	/**
+	 * Includes data that are derived from the logs, such as tables.
+	 * @param check returns their problem, or {@code null}. Any thread calls it for a log
+	 * that is otherwise up, and it must not wait
+	 */
+	public void includeDerived(Function<ReplicatedLog<?>, @Nullable HealthReason> check) {
+		this.derived.add(check);
 	}
 
 	/**
@@ -210,6 +223,18 @@ public final class NodeHealth {
 	 * returns what needs attention, or {@code null}.
 	 */
 	public @Nullable HealthReason reason(ReplicatedLog<?> log) {
+		HealthReason reason = ownReason(log);
+		for (Function<ReplicatedLog<?>, @Nullable HealthReason> check : this.derived) {
+			boolean serves = reason == null || !(reason.code().isDown() || reason.code() == HealthCode.NEW_LOG);
+			HealthReason found = serves ? check.apply(log) : null;
+			if (found != null) {
+				reason = (reason == null || found.code().isDown()) ? found : reason.and(found.text());
+			}
+		}
+		return reason;
+	}
+
+	private @Nullable HealthReason ownReason(ReplicatedLog<?> log) {
 		Throwable failure = this.node.failure(log.name());
 		HealthReason reason = (failure != null) ? HealthReason.of(failure) : reasonAgainstLog(log);
 		HealthReason further = reasonAgainstReplay(log, reason == null && !isAwaited(log));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateStatus;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -217,7 +219,7 @@ public final class TestCluster implements AutoCloseable {
 	}
 
 	void awaitSame(Duration patience) {
-		List<Long> reachable = running().stream().filter((pid) -> !this.isolated.contains(pid)).toList();
+		List<Long> reachable = reachable();
 		try {
 			Awaitility.await()
 				.atMost(patience)
@@ -235,6 +237,25 @@ public final class TestCluster implements AutoCloseable {
 					+ reachable.stream().collect(Collectors.toMap((pid) -> pid, this::digests))
 					+ ". A command is not deterministic, or depends on more than the state");
 		}
+	}
+
+	/**
+	 * Checks that the {@code tables} which projections name only depend on the log.
+	 * Compares them on all nodes that run and are not isolated, builds them again on the
+	 * first of these, and compares that result too. Requires that nothing is written
+	 * meanwhile.
+	 * @throws AssertionError if a table differs or can't be built again, or if no
+	 * projection names a table
+	 */
+	public void assertTablesRebuild() {
+		awaitSame();
+		SortedMap<Long, NodeTables> tables = new TreeMap<>();
+		reachable().forEach((pid) -> tables.put(pid, bean(pid, NodeTables.class)));
+		new TableAssertion(tables, PATIENCE).check();
+	}
+
+	private List<Long> reachable() {
+		return running().stream().filter((pid) -> !this.isolated.contains(pid)).toList();
 	}
 
 	/** Returns the progress of each log and its state. */

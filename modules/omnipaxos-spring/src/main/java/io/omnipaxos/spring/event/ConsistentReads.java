@@ -111,7 +111,7 @@ record ConsistentReads(String name, Source source, Subscription subscription, Po
 	}
 
 	/** Without a cause, the exception would mean that the node stops. */
-	private RuntimeException notCurrent(String reason) {
+	RuntimeException notCurrent(String reason) {
 		return new SubscriptionEndedException("The projection %s is not up to date: %s".formatted(this.name, reason),
 				new IllegalStateException(reason));
 	}

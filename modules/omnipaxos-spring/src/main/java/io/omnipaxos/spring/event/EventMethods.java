@@ -2,6 +2,7 @@ package io.omnipaxos.spring.event;
 
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,17 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 /** The methods of a projection. For one thread. */
 final class EventMethods {
 
+	private static final Comparator<AnnotatedMethod> BY_NAME = Comparator
+		.comparing((one) -> one.method().getName() + List.of(one.method().getGenericParameterTypes()));
+
+	/** The copy for a method that only empties the tables. */
+	static final Object NOTHING = new Object();
+
 	private final List<Taking> taking;
 
 	private final @Nullable ProjectionMethod startOver;
+
+	private final @Nullable ProjectionMethod empty;
 
 	/** Returns the methods that accept events of a class. */
 	private final Map<Class<?>, List<Taking>> byClass = new HashMap<>();
@@ -32,23 +41,35 @@ final class EventMethods {
 	/**
 	 * Reads the methods of a bean.
 	 * @param found its name, and its class without proxies
+	 * @param named whether it names its tables
 	 * @param check is called for each of its methods
 	 * @throws IllegalStateException if its methods can't be called
 	 */
-	EventMethods(ConfigurableBeanFactory beans, Map.Entry<String, Class<?>> found, Consumer<AnnotatedMethod> check) {
+	EventMethods(ConfigurableBeanFactory beans, Map.Entry<String, Class<?>> found, boolean named,
+			Consumer<AnnotatedMethod> check) {
 		Object bean = beans.getBean(found.getKey());
-		this.taking = methods(found, OnEvents.class).stream().map((method) -> Taking.of(beans, bean, method)).toList();
+		Stream<AnnotatedMethod> declared = methods(found, OnEvents.class).stream();
+		// The order of reflection may differ between processes.
+		this.taking = (named ? declared.sorted(BY_NAME) : declared).map((method) -> Taking.of(beans, bean, method))
+			.toList();
 		if (this.taking.isEmpty()) {
 			throw new IllegalStateException(
 					"%s is a projection without a method that has @OnEvents".formatted(found.getValue().getName()));
 		}
 		List<AnnotatedMethod> anew = methods(found, StartOver.class);
-		if (anew.size() > 1 || anew.stream().anyMatch((one) -> one.method().getParameterCount() != 1)) {
-			throw new IllegalStateException("%s needs a single method with @StartOver, with one parameter"
-				.formatted(found.getValue().getName()));
+		Map<Integer, ProjectionMethod> byParameters = new HashMap<>();
+		for (AnnotatedMethod one : anew) {
+			int count = one.method().getParameterCount();
+			if (count > 1 || (count == 0 && !named)
+					|| byParameters.put(count, ProjectionMethod.of(beans, bean, one)) != null) {
+				throw new IllegalStateException(("%s needs a single method with @StartOver, with one parameter. If it"
+						+ " names its 'tables', it may also have one without")
+					.formatted(found.getValue().getName()));
+			}
 		}
 		Stream.of(methods(found, OnEvents.class), anew).flatMap(List::stream).forEach(check);
-		this.startOver = anew.isEmpty() ? null : ProjectionMethod.of(beans, bean, anew.get(0));
+		this.startOver = byParameters.get(1);
+		this.empty = byParameters.get(0);
 	}
 
 	private static List<AnnotatedMethod> methods(Map.Entry<String, Class<?>> bean,
@@ -67,7 +88,15 @@ final class EventMethods {
 	}
 
 	boolean canStartOver() {
+		return takesCopy() || canEmpty();
+	}
+
+	boolean takesCopy() {
 		return this.startOver != null;
+	}
+
+	boolean canEmpty() {
+		return this.empty != null;
 	}
 
 	/**
@@ -83,6 +112,9 @@ final class EventMethods {
 
 	/** Calls the method that starts over, and returns what the transaction returns. */
 	boolean startOver(Object state, Transaction transaction) {
+		if (NOTHING.equals(state)) {
+			return Objects.requireNonNull(this.empty).call(state, transaction, UnaryOperator.identity());
+		}
 		checkStartOver(state.getClass());
 		return Objects.requireNonNull(this.startOver).call(state, transaction, UnaryOperator.identity());
 	}

@@ -31,13 +31,21 @@ final class Gap {
 		});
 	}
 
+	/** Records that the tables are being filled completely. */
+	synchronized void close() {
+		Position stored = this.positions.row(this.row.key());
+		if (!stored.isNew()) {
+			this.positions.delete(stored);
+		}
+	}
+
 	/** Returns the name of the row, or {@code null} if the tables are complete. */
 	@Nullable String find() {
 		return this.ruledOut ? null : findRow();
 	}
 
 	private synchronized @Nullable String findRow() {
-		this.ruledOut = this.ruledOut || !this.positions.exists(this.row.key());
+		this.ruledOut = this.ruledOut || this.positions.row(this.row.key()).isNew();
 		return this.ruledOut ? null : this.row.key();
 	}
 

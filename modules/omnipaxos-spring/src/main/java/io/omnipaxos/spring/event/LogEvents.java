@@ -2,15 +2,21 @@ package io.omnipaxos.spring.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
-import io.omnipaxos.spring.internal.EmptyStartGuard;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * Passes the entries of a log to a projection. It is called for each entry, and reads all
@@ -26,15 +32,23 @@ final class LogEvents<T> implements LogListener<T>, Source {
 
 	private final ReplicatedLog<T> log;
 
+	private final EventMethods methods;
+
 	private final Projector projector;
 
 	/** Index of the next entry, or -1 before it is known. */
 	private long next = -1;
 
-	LogEvents(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
-			@Nullable EmptyStartGuard guard) {
+	LogEvents(ReplicatedLog<T> log, EventMethods methods, Function<Source, Projector> projector) {
 		this.log = log;
-		this.projector = new Projector(settings, methods, positions, this, guard);
+		this.methods = methods;
+		this.projector = projector.apply(this);
+	}
+
+	@Override
+	public Subscription subscribe(FollowOptions options) {
+		return this.log.follow(0, PlainLogs.resuming(this, this.projector::checkpoint),
+				options.keepingEntries().inBackground());
 	}
 
 	@Override
@@ -136,6 +150,42 @@ final class LogEvents<T> implements LogListener<T>, Source {
 	@Override
 	public boolean isComplete() {
 		return this.log.place(0).complete();
+	}
+
+	@Override
+	public boolean hasEventsBefore(long index) {
+		return index > 0;
+	}
+
+	@Override
+	public StateCopy<?> checkedCopy(long length) {
+		long compacted = this.log.indexes().compacted();
+		StateCopy<?> copy = isComplete() ? emptyCopy() : snapshot();
+		long index = compacted;
+		while (index < length) {
+			this.projector.progress().checkRunning();
+			List<LogEntry<T>> entries = read(index, Math.min(length, index + MAX_BATCH));
+			index = endOf(entries.get(entries.size() - 1));
+		}
+		Assert.state(compacted == this.log.indexes().compacted(), "the log has just been compacted");
+		return copy;
+	}
+
+	private StateCopy<?> emptyCopy() {
+		if (this.methods.canEmpty()) {
+			return new StateCopy<>(0, EventMethods.NOTHING);
+		}
+		Optional<Object> empty = this.methods.takesCopy() ? this.log.fold(List.of()) : Optional.empty();
+		return new StateCopy<>(0, empty.orElseThrow(() -> new IllegalStateException(
+				"the projection needs a method with @StartOver and no parameter, which deletes its rows")));
+	}
+
+	private StateCopy<?> snapshot() {
+		if (!(read(0, 1).get(0) instanceof LogEntry.Snapshotted<T> snapshotted)) {
+			throw new IllegalStateException("the first entries of the log have expired, or were trimmed");
+		}
+		Assert.state(this.methods.takesCopy(), "the projection needs a method with @StartOver that takes the snapshot");
+		return new StateCopy<>(snapshotted.index(), snapshotted.snapshot());
 	}
 
 	/** A log that is still short has no snapshot. */

@@ -72,8 +72,13 @@ final class PositionTable {
 	 */
 	Position read(String owner) {
 		prepare();
+		return this.transactions.run((status) -> select(owner));
+	}
+
+	/** Returns the position, in the current transaction. */
+	Position select(String owner) {
 		String own = own(owner).key();
-		List<Position> found = find(own);
+		List<Position> found = rows(" WHERE name = ? OR name = ?", this.name, own);
 		return found.stream()
 			.filter((row) -> row.key().equals(own))
 			.findFirst()
@@ -95,9 +100,16 @@ final class PositionTable {
 			.toList();
 	}
 
-	boolean has(String key) {
+	Position row(String key) {
 		prepare();
-		return !query(" WHERE name = ?", key).isEmpty();
+		return query(" WHERE name = ?", key).stream().findFirst().orElse(Position.none(key));
+	}
+
+	void requireHistory() {
+		if (!this.withHistory) {
+			throw new IllegalStateException("A projection that names its 'tables' needs the column 'history' in "
+					+ POSITIONS + ". The statement that adds it was logged");
+		}
 	}
 
 	/** Only the first time: if a table disappears later, it may be restored. */
@@ -177,15 +189,14 @@ final class PositionTable {
 		return server;
 	}
 
-	private List<Position> find(String own) {
-		return query(" WHERE name = ? OR name = ?", this.name, own);
+	private List<Position> query(String condition, Object... values) {
+		return this.transactions.run((status) -> rows(condition, values));
 	}
 
-	private List<Position> query(String condition, Object... values) {
+	private List<Position> rows(String condition, Object... values) {
 		String history = this.withHistory ? "history" : "NULL";
-		return this.transactions.run((status) -> this.jdbc.query(
-				"SELECT name, next_index, %s FROM omnipaxos_projection%s".formatted(history, condition),
-				(row, number) -> new Position(row.getString(1), row.getLong(2), row.getString(3)), values));
+		return this.jdbc.query("SELECT name, next_index, %s FROM omnipaxos_projection%s".formatted(history, condition),
+				(row, number) -> new Position(row.getString(1), row.getLong(2), row.getString(3)), values);
 	}
 
 	/** Returns the same position, marked as being filled. */

@@ -115,8 +115,26 @@ final class Positions {
 		return run(UNREADABLE, this.table::namesakes);
 	}
 
-	boolean exists(String key) {
-		return run(UNREADABLE, () -> this.table.has(key));
+	/** Returns the position as the caller's transaction sees it. */
+	Position readInTransaction(String owner) {
+		return this.table.select(owner);
+	}
+
+	/** Returns a row that is kept next to the position. */
+	Position row(String key) {
+		return run(UNREADABLE, () -> this.table.row(key));
+	}
+
+	/** Writes such a row. */
+	void put(Position row) {
+		this.table.requireHistory();
+		Position stored = row(row.key());
+		if (!run("The position can't be written", () -> execute(() -> write(stored, row)))) {
+			throw new PositionUnavailableException(
+					"Another process has written the row %s of omnipaxos_projection.".formatted(row.key())
+							+ " A projection that names its 'tables' needs a separate database on each node",
+					null);
+		}
 	}
 
 	/** Returns whether the last read has found a position. */
@@ -178,14 +196,16 @@ final class Positions {
 	 * many databases. So the row is marked first, and gets its new position only when
 	 * everything is done.
 	 * @param log log of the projection
+	 * @param marked runs once the mark is committed
 	 * @return whether the position was unchanged; otherwise, the work is rolled back
 	 */
-	boolean startOver(Position from, Position to, ReplicatedLog<?> log, Runnable work) {
+	boolean startOver(Position from, Position to, ReplicatedLog<?> log, Runnable marked, Runnable work) {
 		Position starting = this.table.startingOver(to);
 		if (!move(from, starting, () -> {
 		})) {
 			return false;
 		}
+		marked.run();
 		Position locked = this.table.startingOver(to);
 		Supplier<Boolean> fill = () -> inTransaction(() -> {
 			if (!write(starting, locked)) {

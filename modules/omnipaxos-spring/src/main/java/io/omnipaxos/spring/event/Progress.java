@@ -3,6 +3,7 @@ package io.omnipaxos.spring.event;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ final class Progress {
 
 	private volatile @Nullable Long deadline;
 
+	private volatile boolean filling;
+
 	/** Records that the work on a command begins, unless the projection has stopped. */
 	void at(long index) {
 		checkRunning();
@@ -28,6 +31,22 @@ final class Progress {
 	/** Returns the highest index so far, which a repeated attempt does not raise. */
 	long furthest() {
 		return this.furthest.get();
+	}
+
+	/** Runs the one call that fills the tables from a copy, which may take any time. */
+	boolean fill(BooleanSupplier call) {
+		checkRunning();
+		this.filling = true;
+		try {
+			return call.getAsBoolean();
+		}
+		finally {
+			this.filling = false;
+		}
+	}
+
+	boolean isFilling() {
+		return this.filling;
 	}
 
 	/** Gives the current batch a moment to end. */

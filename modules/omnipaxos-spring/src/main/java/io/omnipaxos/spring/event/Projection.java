@@ -67,4 +67,22 @@ public @interface Projection {
 	 */
 	boolean skip() default false;
 
+	/**
+	 * The tables that only this projection writes, as SQL names them. Each node needs its
+	 * own database for them: H2, PostgreSQL, MySQL or MariaDB.
+	 * <p>
+	 * The nodes compare these tables at the same index. A node that differs from a
+	 * majority is not ready, and fails {@link Projections#catchUp}, until it has built
+	 * them again with {@link StartOver}. After a start, readiness waits for them. Naming
+	 * existing tables deletes no row.
+	 */
+	String[] tables() default {};
+
+	/**
+	 * Version of the rows in the {@link #tables()}. A node that starts with another
+	 * version than its tables have builds them again, and is not ready until it has. If
+	 * it lacks entries for that, the rows stay, and the node does not become ready.
+	 */
+	int version() default 1;
+
 }

@@ -38,7 +38,8 @@ record ProjectionMethod(Object bean, Method method, @Nullable OuterAdvice advice
 
 	/** Calls it in the current transaction. */
 	@Nullable Object call(Object argument) {
-		return AnnotatedMethod.call(this.method, this.bean, argument);
+		return (this.method.getParameterCount() == 0) ? AnnotatedMethod.call(this.method, this.bean)
+				: AnnotatedMethod.call(this.method, this.bean, argument);
 	}
 
 	/**

@@ -9,20 +9,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.NoQuorumException;
+import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
-import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.BeanClasses;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.NodeTables;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -52,7 +53,11 @@ public final class Projections implements SmartLifecycle {
 
 	private final EventSources sources;
 
-	private final Map<String, ConsistentReads> projections = new ConcurrentHashMap<>();
+	private final Map<String, RunningProjection> projections = new ConcurrentHashMap<>();
+
+	private final Map<String, NamedTables> named = new ConcurrentHashMap<>();
+
+	private @Nullable NodeTables tables;
 
 	private @Nullable EmptyStartGuard guard;
 
@@ -78,6 +83,7 @@ public final class Projections implements SmartLifecycle {
 		this.guard = guard;
 		List<PositionCheck> checks = new ArrayList<>();
 		Set<String> names = new HashSet<>();
+		TablesCheck tablesCheck = new TablesCheck();
 		for (Map.Entry<String, Class<?>> found : BeanClasses.of(this.beans).entrySet()) {
 			String bean = found.getKey();
 			Projection settings = AnnotatedElementUtils.findMergedAnnotation(found.getValue(), Projection.class);
@@ -88,8 +94,10 @@ public final class Projections implements SmartLifecycle {
 			Positions positions = Positions.of(this.beans, settings,
 					(guard != null) ? guard.origin().place().get() : null);
 			TransactionCheck transactions = new TransactionCheck(this.beans, settings, positions);
-			EventMethods methods = new EventMethods(this.beans, found, transactions::checkMethod);
+			EventMethods methods = new EventMethods(this.beans, found, settings.tables().length > 0,
+					transactions::checkMethod);
 			transactions.checkDataSources(bean, this.beans.getBean(bean));
+			tablesCheck.check(settings, methods, positions);
 			Source source = follow(settings, methods, positions);
 			if (guard != null) {
 				checks.add(new PositionCheck(settings.name(), positions, source, guard, methods.canStartOver()));
@@ -97,6 +105,10 @@ public final class Projections implements SmartLifecycle {
 		}
 		if (guard != null) {
 			guard.start(checks);
+		}
+		if (!this.named.isEmpty()) {
+			this.tables = this.beans.getBeanProvider(NodeTables.class).getIfAvailable(NodeTables::new);
+			this.tables.start(this.beans.getBean(OmniPaxosNode.class), List.copyOf(this.named.values()));
 		}
 		this.running = true;
 	}
@@ -130,8 +142,31 @@ public final class Projections implements SmartLifecycle {
 	}
 
 	private Source follow(Projection settings, EventMethods methods, Positions positions) {
+		Object followed = sourceOf(settings, methods);
+		ReplicatedLog<?> log = (followed instanceof Replicated<?> state) ? state.log() : (ReplicatedLog<?>) followed;
+		Builds builds = (settings.tables().length > 0) ? new Builds(settings, positions, Source.ownerOf(log)) : null;
+		Function<Source, Projector> projector = (source) -> new Projector(settings, methods, positions, source,
+				this.guard, builds);
 		// It counts its attempts itself.
 		FollowOptions options = FollowOptions.DEFAULT.named(settings.name()).retrying();
+		RunningProjection projection = new RunningProjection(() -> {
+			Source source = (followed instanceof Replicated<?> state) ? new StateEvents(state, methods, projector)
+					: new LogEvents<>(log, methods, projector);
+			if (builds != null && builds.isRebuilding()) {
+				builds.hold(source);
+			}
+			return new ConsistentReads(settings.name(), source, source.subscribe(options), positions);
+		});
+		this.projections.put(settings.name(), projection);
+		if (builds != null) {
+			this.named.put(settings.name(),
+					new NamedTables(settings, projection, builds, this.beans.getBean(OmniPaxosNode.class)));
+		}
+		return projection.source();
+	}
+
+	/** Returns the state or the log of a projection. */
+	private Object sourceOf(Projection settings, EventMethods methods) {
 		List<Class<?>> types = methods.types();
 		Set<String> sources = types.stream()
 			.flatMap((type) -> this.sources.of(type).stream())
@@ -143,25 +178,16 @@ public final class Projections implements SmartLifecycle {
 		}
 		String name = sources.iterator().next();
 		Object source = this.beans.getBean(name);
-		if (source instanceof Replicated<?> state) {
-			this.sources.classOf(name).ifPresent(methods::checkStartOver);
-			StateEvents events = new StateEvents(state, settings, methods, positions, this.guard);
-			return add(settings, events, state.followEvents(Set.copyOf(types), -1, events, options), positions);
+		if (source instanceof ReplicatedLog<?> log) {
+			this.sources.snapshotsOf(log).ifPresent(methods::checkStartOver);
+			return source;
 		}
-		ReplicatedLog<?> log = (ReplicatedLog<?>) source;
-		this.sources.snapshotsOf(log).ifPresent(methods::checkStartOver);
-		return follow(log, settings, methods, positions, options.keepingEntries().inBackground());
-	}
-
-	private <T> Source follow(ReplicatedLog<T> log, Projection settings, EventMethods methods, Positions positions,
-			FollowOptions options) {
-		LogEvents<T> entries = new LogEvents<>(log, settings, methods, positions, this.guard);
-		LogListener<T> listener = PlainLogs.resuming(entries, entries.projector()::checkpoint);
-		return add(settings, entries, log.follow(0, listener, options), positions);
-	}
-
-	private Source add(Projection settings, Source source, Subscription subscription, Positions positions) {
-		this.projections.put(settings.name(), new ConsistentReads(settings.name(), source, subscription, positions));
+		if (methods.canEmpty()) {
+			throw new IllegalStateException(("The method with @StartOver of the projection %s must take the state,"
+					+ " because a state does not keep all events")
+				.formatted(settings.name()));
+		}
+		this.sources.classOf(name).ifPresent(methods::checkStartOver);
 		return source;
 	}
 
@@ -182,7 +208,8 @@ public final class Projections implements SmartLifecycle {
 	 * after a start may also wait for a connection of the pool
 	 * @throws NoQuorumException if this node does not reach a majority in time
 	 * @throws SubscriptionEndedException if the projection is not running, lacks its
-	 * first events, or does not catch up in time. The message has the reason
+	 * first events, differs from a majority, builds its tables again, or does not catch
+	 * up in time. The message has the reason
 	 * @throws IllegalStateException if the caller is in a transaction of the projection's
 	 * database, holds a connection through an open entity manager, or is interrupted
 	 * @throws IllegalArgumentException if there is no such projection
@@ -191,12 +218,18 @@ public final class Projections implements SmartLifecycle {
 		if (!this.running) {
 			throw new SubscriptionEndedException("Projections don't run while the application starts or stops", null);
 		}
-		ConsistentReads reads = this.projections.get(projection);
-		if (reads == null) {
+		RunningProjection found = this.projections.get(projection);
+		if (found == null) {
 			throw new IllegalArgumentException("There is no projection '%s' among %s".formatted(projection,
 					new TreeSet<>(this.projections.keySet())));
 		}
+		ConsistentReads reads = found.reads();
 		reads.catchUp(timeout);
+		NamedTables compared = this.named.get(projection);
+		HealthReason refusal = (compared != null) ? compared.refusal() : null;
+		if (refusal != null) {
+			throw reads.notCurrent(refusal.text());
+		}
 	}
 
 	@Override
@@ -204,8 +237,12 @@ public final class Projections implements SmartLifecycle {
 		if (this.guard != null) {
 			this.guard.stop();
 		}
-		this.projections.values().forEach((projection) -> projection.source().projector().progress().stop());
+		this.projections.values().forEach(RunningProjection::stop);
+		if (this.tables != null) {
+			this.tables.stop();
+		}
 		this.projections.values().forEach((projection) -> projection.subscription().close());
+		this.named.values().forEach(NamedTables::stop);
 		this.running = false;
 	}
 

@@ -8,6 +8,7 @@ import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
+import io.omnipaxos.spring.internal.tables.Digests;
 import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,11 @@ final class Projector {
 
 	private final Progress progress = new Progress();
 
+	private final Fence fence = new Fence();
+
+	/** Present if the projection names its tables. */
+	private final @Nullable Builds builds;
+
 	/** Position in the table, or {@code null} while it is not known. */
 	private @Nullable Position position;
 
@@ -72,7 +78,8 @@ final class Projector {
 	private boolean warnedOfAdvice;
 
 	Projector(Projection settings, EventMethods methods, Positions positions, Source source,
-			@Nullable EmptyStartGuard guard) {
+			@Nullable EmptyStartGuard guard, @Nullable Builds builds) {
+		this.builds = builds;
 		this.settings = settings;
 		this.methods = methods;
 		this.positions = positions;
@@ -96,6 +103,10 @@ final class Projector {
 		return this.gap;
 	}
 
+	Fence fence() {
+		return this.fence;
+	}
+
 	Progress progress() {
 		return this.progress;
 	}
@@ -114,6 +125,9 @@ final class Projector {
 			return Math.max(next, known.index());
 		}
 		known = begin();
+		if (this.builds != null) {
+			this.builds.continuing(this.source);
+		}
 		this.position = known;
 		this.checkpoint = OptionalLong.of(known.index());
 		return known.index();
@@ -128,6 +142,9 @@ final class Projector {
 		if (this.position != null && takesAllKept(this.position) && !needsAll(this.position)) {
 			logger.warn("The projection {} begins at index {}, so its tables lack the earlier events. A method with"
 					+ " @StartOver would fill them", this.settings.name(), first);
+			if (this.builds != null) {
+				this.builds.change(this.builds.generation(), (build) -> build.from(Digests.UNKNOWN));
+			}
 			if (this.position.isNew()) {
 				this.gap.open(first);
 			}
@@ -138,7 +155,7 @@ final class Projector {
 	}
 
 	private boolean takesAllKept(Position found) {
-		return found.isNew() || (found.isReset() && (!this.methods.canStartOver() || this.source.hasRetention()));
+		return found.isNew() || (found.isReset() && (!this.methods.takesCopy() || this.source.hasRetention()));
 	}
 
 	/** Otherwise, a node that joins would silently have other tables than its peers. */
@@ -149,7 +166,8 @@ final class Projector {
 	private Position begin() {
 		Position found = this.positions.read(this.owner);
 		this.checkpoint = OptionalLong.of(found.index());
-		if (takesAllKept(found)) {
+		String due = (this.builds != null) ? this.builds.cause() : null;
+		if (due == null && takesAllKept(found)) {
 			return this.source.isComplete() ? found : startOver(found, needsAll(found) ? MISSED : null);
 		}
 		if (this.check != null) {
@@ -161,7 +179,7 @@ final class Projector {
 		if (isOfOtherApplication(found)) {
 			return takeOwn(found);
 		}
-		String obstacle = obstacleTo(found);
+		String obstacle = (due != null) ? due : obstacleTo(found);
 		return (obstacle == null) ? found : startOver(found, obstacle);
 	}
 
@@ -246,7 +264,7 @@ final class Projector {
 		if (this.check != null) {
 			this.check.refuseIfRowsMustStay();
 		}
-		StateCopy<?> copy = this.methods.canStartOver() ? this.source.copy() : null;
+		StateCopy<?> copy = copy(obstacle);
 		if (copy == null && obstacle == null) {
 			return found;
 		}
@@ -263,8 +281,7 @@ final class Projector {
 		}
 		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
-			boolean done = this.methods.startOver(copy.state(),
-					(work) -> this.positions.startOver(found, wanted, this.source.log(), work));
+			boolean done = this.progress.fill(() -> fill(found, wanted, copy));
 			this.attempts = 0;
 			this.moved |= done;
 			return done ? wanted : begin();
@@ -272,6 +289,34 @@ final class Projector {
 		catch (RuntimeException ex) {
 			throw (isLast(ex, Position.STARTING_OVER) && !this.settings.skip()) ? stopped(ex) : ex;
 		}
+	}
+
+	/**
+	 * Named tables are replayed if the log allows that. A snapshot that overtakes the
+	 * projection is no such rebuild, because that may happen on all nodes at once.
+	 */
+	private @Nullable StateCopy<?> copy(@Nullable String obstacle) {
+		if (this.builds != null) {
+			if (!this.builds.isRebuilding() && obstacle != null && this.source.isComplete()
+					&& this.methods.canStartOver()) {
+				this.builds.demand(obstacle, false);
+			}
+			if (this.builds.isRebuilding()) {
+				return this.builds.checkedCopy(this.source);
+			}
+		}
+		return this.methods.takesCopy() ? this.source.copy() : null;
+	}
+
+	private boolean fill(Position found, Position wanted, StateCopy<?> copy) {
+		Runnable marked = () -> {
+			if (this.builds != null) {
+				this.builds.filling(this.source.hasEventsBefore(copy.next()) ? copy.next() : 0);
+				this.gap.close();
+			}
+		};
+		return this.methods.startOver(copy.state(),
+				(work) -> this.positions.startOver(found, wanted, this.source.log(), marked, work));
 	}
 
 	private String adviceWithoutCopy(Position found, @Nullable String obstacle) {
@@ -284,8 +329,9 @@ final class Projector {
 		String advice = MISSED.equals(obstacle)
 				? "delete its row to continue with the events that are left: " + Continuation.forgettingOnce(found)
 				: Continuation.of(this.source).from(found, false, found.key());
-		if (!this.methods.canStartOver()) {
-			return "Add a method with @StartOver, or " + advice;
+		if (!this.methods.takesCopy()) {
+			return "Add a method with @StartOver%s, or %s"
+				.formatted(this.methods.canEmpty() ? " that takes the snapshot" : "", advice);
 		}
 		return this.source.isComplete()
 				? "@StartOver needs a snapshotter, which its log lacks. Empty its tables yourself, and run: "
@@ -307,17 +353,17 @@ final class Projector {
 				this.position = null;
 				return;
 			}
-			int single = sizeOfFirstCommand(wanted);
+			long limit = this.fence.admit(wanted.get(0).index());
+			int single = countBefore(wanted.get(0).index() + 1, wanted);
 			boolean apart = wanted.get(0).index() < this.suspectedUntil || this.methods.wouldEncloseAdvice(wanted);
-			int size = apart ? single : wanted.size();
+			int size = apart ? single : countBefore(limit, wanted);
 			take(from, wanted.subList(0, size), size == single);
 			rest = wanted.subList(size, wanted.size());
 		}
 	}
 
-	private static int sizeOfFirstCommand(List<? extends Event<?>> events) {
-		long index = events.get(0).index();
-		return (int) events.stream().takeWhile((event) -> event.index() == index).count();
+	private static int countBefore(long index, List<? extends Event<?>> events) {
+		return (int) events.stream().takeWhile((event) -> event.index() < index).count();
 	}
 
 	private void take(Position from, List<? extends Event<?>> events, boolean single) {

@@ -5,8 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
+import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
@@ -34,7 +36,11 @@ interface Source {
 
 	/** Returns the names of the cluster and the log, as a position has them. */
 	default String owner() {
-		return StoredText.plain(log().clusterName() + "/" + log().name());
+		return ownerOf(log());
+	}
+
+	static String ownerOf(ReplicatedLog<?> log) {
+		return StoredText.plain(log.clusterName() + "/" + log.name());
 	}
 
 	/**
@@ -64,6 +70,20 @@ interface Source {
 	 * Returns the copy with which tables can be filled, or {@code null} if there is none.
 	 */
 	@Nullable StateCopy<?> copy();
+
+	/**
+	 * Returns the earliest copy with which the projection can start over, after reading
+	 * what follows it.
+	 * @param length length of the log
+	 * @throws IllegalStateException with the reason, if there is none
+	 */
+	StateCopy<?> checkedCopy(long length);
+
+	/** Returns whether the copy at an index stands for any events. */
+	boolean hasEventsBefore(long index);
+
+	/** Begins to pass events to the projection. */
+	Subscription subscribe(FollowOptions options);
 
 	/**
 	 * Returns whether an index is beyond the end of the log. Only asks the other nodes if

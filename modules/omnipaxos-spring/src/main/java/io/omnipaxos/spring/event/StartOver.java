@@ -18,6 +18,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * position gets the entries instead if the log still has them all, and this method is not
  * called.
  * <p>
+ * A projection of a log that names its {@link Projection#tables() tables} may have such a
+ * method without a parameter, instead or as well. That method only deletes the rows, and
+ * all entries follow. Without it, a rebuild from all entries begins with the snapshot of
+ * no entries.
+ * <p>
  * Where {@code TRUNCATE} commits, as in H2, MariaDB, MySQL and Oracle, starting over
  * needs a second connection.
  *

@@ -2,15 +2,16 @@ package io.omnipaxos.spring.event;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
+import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateCopy;
-import io.omnipaxos.spring.internal.EmptyStartGuard;
-import org.jspecify.annotations.Nullable;
 
 /** Passes the events of a state to a projection. */
 final class StateEvents implements EventsListener<Object>, Source {
@@ -22,13 +23,20 @@ final class StateEvents implements EventsListener<Object>, Source {
 
 	private final Set<Class<?>> types;
 
+	private final EventMethods methods;
+
 	private final Projector projector;
 
-	StateEvents(Replicated<?> state, Projection settings, EventMethods methods, Positions positions,
-			@Nullable EmptyStartGuard guard) {
+	StateEvents(Replicated<?> state, EventMethods methods, Function<Source, Projector> projector) {
 		this.state = state;
 		this.types = Set.copyOf(methods.types());
-		this.projector = new Projector(settings, methods, positions, this, guard);
+		this.methods = methods;
+		this.projector = projector.apply(this);
+	}
+
+	@Override
+	public Subscription subscribe(FollowOptions options) {
+		return this.state.followEvents(this.types, -1, this, options);
 	}
 
 	@Override
@@ -85,6 +93,19 @@ final class StateEvents implements EventsListener<Object>, Source {
 	@Override
 	public StateCopy<?> copy() {
 		return this.state.copy().join();
+	}
+
+	@Override
+	public StateCopy<?> checkedCopy(long length) {
+		if (!this.methods.takesCopy()) {
+			throw new IllegalStateException("the projection needs a method with @StartOver that takes the state");
+		}
+		return copy();
+	}
+
+	@Override
+	public boolean hasEventsBefore(long index) {
+		return !place(index).entry().equals(NONE);
 	}
 
 }

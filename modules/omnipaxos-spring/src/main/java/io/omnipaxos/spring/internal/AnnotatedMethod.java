@@ -78,9 +78,9 @@ public record AnnotatedMethod(String bean, Class<?> type, Method method) {
 	 * Calls a method with one parameter, and throws its exception. A checked exception is
 	 * wrapped, and named in the message.
 	 */
-	public static @Nullable Object call(Method method, Object bean, Object argument) {
+	public static @Nullable Object call(Method method, Object bean, Object... arguments) {
 		try {
-			return ReflectionUtils.invokeMethod(method, bean, argument);
+			return ReflectionUtils.invokeMethod(method, bean, arguments);
 		}
 		catch (UndeclaredThrowableException ex) {
 			Throwable thrown = ex.getUndeclaredThrowable();

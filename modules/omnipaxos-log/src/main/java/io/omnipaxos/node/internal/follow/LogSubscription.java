@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -250,7 +251,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 			this.feed.end((cause instanceof UnknownPositionException unknown) ? unknown
 					: new SubscriptionEndedException("The subscription failed at index " + position(), cause));
 		}
-		else if (!cause.equals(this.feed.ended())) {
+		else if (!cause.equals(this.feed.ended()) && !(cause instanceof CancellationException)) {
 			tell(cause);
 		}
 	}

@@ -451,6 +451,11 @@ public final class DefaultReplicatedLog<T>
 		return this.gate;
 	}
 
+	/** Returns whether the replica has been told to compact nothing. */
+	public boolean keepsAllEntries() {
+		return this.keptFrom.get() == 0;
+	}
+
 	/** Returns why callers that write are refused, or {@code null}. */
 	public @Nullable AppendRefusedException refusal() {
 		return (replica() != null) ? this.gate.refusalOfWrites() : null;

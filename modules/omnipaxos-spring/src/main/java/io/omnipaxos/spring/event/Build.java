@@ -1,0 +1,47 @@
+package io.omnipaxos.spring.event;
+
+import java.util.Objects;
+
+/**
+ * How the named tables of a projection came about. A row next to the position keeps this,
+ * which earlier releases ignore.
+ *
+ * @param version the {@linkplain Projection#version() version} that has built the tables
+ * @param snapshot as in {@link Digests#snapshot()}
+ * @param repaired whether an operator has had them rebuilt since they last agreed with a
+ * majority
+ */
+record Build(long version, long snapshot, Phase phase, boolean repaired) {
+
+	static Build of(Position row) {
+		String[] parts = Objects.requireNonNull(row.history()).split(" ", -1);
+		return new Build(row.index(), Long.parseLong(parts[0]), Phase.valueOf(parts[1]),
+				Boolean.parseBoolean(parts[2]));
+	}
+
+	Position toRow(String key) {
+		return new Position(key, this.version, "%s %s %s".formatted(this.snapshot, this.phase, this.repaired));
+	}
+
+	Build in(Phase next) {
+		return new Build(this.version, this.snapshot, next, this.repaired);
+	}
+
+	Build from(long otherSnapshot) {
+		return new Build(this.version, otherSnapshot, this.phase, this.repaired);
+	}
+
+	enum Phase {
+
+		/** The tables answer queries. */
+		SERVING,
+
+		/** A majority has other rows. */
+		OUTVOTED,
+
+		/** The tables were emptied, and have not caught up yet. */
+		REBUILDING
+
+	}
+
+}

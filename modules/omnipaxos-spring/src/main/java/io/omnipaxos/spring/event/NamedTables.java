@@ -1,0 +1,269 @@
+package io.omnipaxos.spring.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.SubscriptionStatus;
+import io.omnipaxos.node.SubscriptionStatus.Condition;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.spring.event.Build.Phase;
+import io.omnipaxos.spring.internal.tables.ComparedProjection;
+import io.omnipaxos.spring.internal.tables.Comparison;
+import io.omnipaxos.spring.internal.tables.Comparison.Difference;
+import io.omnipaxos.spring.internal.tables.Digests;
+import io.omnipaxos.support.internal.threads.DaemonThread;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides whether the tables that a projection names may answer queries. Thread-safe. */
+final class NamedTables implements ComparedProjection {
+
+	private static final Logger logger = LoggerFactory.getLogger(NamedTables.class);
+
+	/** A projection that is further behind would keep a round open for long. */
+	private static final long MAX_LAG = 20_000;
+
+	/** Lets the queries run whose {@code catchUp} has just returned. */
+	private static final Duration DRAIN = Duration.ofSeconds(1);
+
+	private final Projection settings;
+
+	private final RunningProjection running;
+
+	private final Builds builds;
+
+	private final TableReader reader;
+
+	private final LongFunction<String> nodeNames;
+
+	private final FirstCatchUp firstCatchUp = new FirstCatchUp(System::nanoTime);
+
+	private volatile Findings findings = Findings.NONE;
+
+	/** The generation of the tables when this node joined its last round. */
+	private volatile int compared;
+
+	private volatile boolean draining;
+
+	private volatile CompletableFuture<Void> rebuilt = new CompletableFuture<>();
+
+	NamedTables(Projection settings, RunningProjection running, Builds builds, OmniPaxosNode node) {
+		this.settings = settings;
+		this.running = running;
+		this.builds = builds;
+		this.reader = new TableReader(running, List.of(settings.tables()));
+		this.nodeNames = (pid) -> node.nameOf(new NodeId(pid));
+	}
+
+	@Override
+	public String name() {
+		return this.settings.name();
+	}
+
+	@Override
+	public List<String> tables() {
+		return List.of(this.settings.tables());
+	}
+
+	@Override
+	public ReplicatedLog<?> log() {
+		return this.running.source().log();
+	}
+
+	@Override
+	public @Nullable String obstacle() {
+		if (this.running.isStopped() || !log().status().connectivity().leader()) {
+			return "it starts, stops, or has no leader";
+		}
+		if (this.draining || this.builds.isRebuilding()) {
+			return "it is building the tables of %s again".formatted(name());
+		}
+		SubscriptionStatus status = this.running.subscription().status();
+		boolean follows = status.condition() == Condition.FOLLOWING && status.behind() <= MAX_LAG;
+		return follows ? null : "its projection %s is paused, fails, or is far behind".formatted(name());
+	}
+
+	@Override
+	public String schema() {
+		this.compared = this.builds.generation();
+		return "%s %s %s".formatted(name(), this.settings.version(), this.reader.schema());
+	}
+
+	@Override
+	public long hold() {
+		return this.running.source().projector().fence().close(() -> log().indexes().decided());
+	}
+
+	@Override
+	public void release() {
+		this.running.source().projector().fence().open();
+	}
+
+	@Override
+	public Digests digest(long index, BooleanSupplier wanted) {
+		int generation = this.builds.generation();
+		BooleanSupplier valid = () -> wanted.getAsBoolean() && generation == this.builds.generation()
+				&& !this.builds.isRebuilding();
+		return new Digests(index, this.builds.current().snapshot(), this.reader.digest(index, valid));
+	}
+
+	@Override
+	public void accept(Comparison comparison, long self) {
+		this.builds.change(this.compared, (build) -> {
+			Verdict verdict = Verdict.of(comparison, name(), self, build);
+			List<Difference> differences = comparison.differencesOf(name());
+			// A round without a majority refutes no earlier one.
+			if (this.builds.isRebuilding() || (verdict == Verdict.UNDECIDED && !this.findings.text().isEmpty())) {
+				return build;
+			}
+			Findings before = this.findings;
+			Findings now = Findings.of(differences, verdict, self, this.nodeNames);
+			this.findings = now;
+			if (!differences.isEmpty()
+					&& (verdict != before.verdict() || !now.own().equals(before.own()) || before.text().isEmpty())) {
+				logger.warn("{}. {}", now.text(), (verdict == Verdict.OUTVOTED) ? remedy() : verdict.advice());
+			}
+			return verdict.applyTo(build);
+		});
+	}
+
+	@Override
+	public boolean differs(String table) {
+		return this.findings.own().contains(table);
+	}
+
+	/** Returns why the tables must not answer queries, or {@code null}. */
+	@Nullable HealthReason refusal() {
+		if (this.draining || !this.builds.isBuiltAt(this.running.subscription().position())) {
+			SubscriptionStatus status = this.running.subscription().status();
+			String cause = this.builds.cause();
+			String text = "The projection %s builds its tables again%s".formatted(name(),
+					(cause != null) ? ", because " + cause : "");
+			return (status.condition() == Condition.FOLLOWING) ? new HealthReason(HealthCode.TABLES_LOADING, text)
+					: new HealthReason(HealthCode.REBUILD_FAILED, text + ", but " + status.reason());
+		}
+		if (this.builds.current().phase() != Phase.OUTVOTED) {
+			return null;
+		}
+		String text = this.findings.text();
+		return new HealthReason(HealthCode.TABLES_DIVERGED,
+				"%s. %s".formatted(text.isEmpty()
+						? "The tables of the projection %s differed before this node restarted".formatted(name())
+						: text, remedy()));
+	}
+
+	private String remedy() {
+		return ("A majority has other rows than this node. To build its tables again, POST {\"operation\":"
+				+ " \"rebuild\", \"listener\": \"%s\"} to /actuator/omnipaxos/%s, on this machine or with the header"
+				+ " OmniPaxos-Secret")
+			.formatted(name(), log().name());
+	}
+
+	@Override
+	public @Nullable HealthReason reason() {
+		// A rebuild begins at the first entry, which needs a node that is ready.
+		HealthReason refusal = (log().indexes().accepted() > 0) ? refusal() : null;
+		if (refusal != null) {
+			return refusal;
+		}
+		SubscriptionStatus status = this.running.subscription().status();
+		if (this.firstCatchUp.isAwaited(log().indexes().accepted(), status,
+				this.running.source().projector().progress())) {
+			return new HealthReason(HealthCode.TABLES_LOADING,
+					"The tables of the projection %s are %s entries behind".formatted(name(), status.behind()));
+		}
+		Findings found = this.findings;
+		if (!found.text().isEmpty()) {
+			return new HealthReason(HealthCode.TABLES_DIFFER, found.text() + ". " + found.verdict().advice());
+		}
+		String failure = this.reader.failure();
+		return (failure != null)
+				? new HealthReason(HealthCode.TABLES_UNREADABLE, "This node is not compared, because " + failure)
+				: null;
+	}
+
+	@Override
+	public synchronized CompletableFuture<Void> rebuild() {
+		CompletableFuture<Void> end = this.rebuilt.copy();
+		if (this.builds.isRebuilding()) {
+			return end;
+		}
+		try {
+			if (this.running.source().catchUp() == 0) {
+				return CompletableFuture.completedFuture(null);
+			}
+			// The rebuild checks this again, but a refusal here leaves the node in
+			// service.
+			this.builds.checkedCopy(this.running.source());
+			this.draining = true;
+			CompletableFuture.runAsync(this::restart, DaemonThread.after(DRAIN.toMillis(), TimeUnit.MILLISECONDS))
+				.join();
+			return end;
+		}
+		catch (RuntimeException ex) {
+			if (!this.builds.isRebuilding()) {
+				this.builds.release();
+			}
+			throw new IllegalStateException(ex.getMessage(), ex);
+		}
+		finally {
+			this.draining = false;
+		}
+	}
+
+	private void restart() {
+		this.running.restart(() -> this.builds.demand("an operator has asked for that", true));
+		this.findings = Findings.NONE;
+	}
+
+	@Override
+	public boolean finishRebuild() {
+		// While draining, the position may be that of the previous subscription.
+		if (this.draining || this.running.isStopped()
+				|| !this.builds.finish(() -> this.running.subscription().position())) {
+			return false;
+		}
+		CompletableFuture<Void> ended = this.rebuilt;
+		this.rebuilt = new CompletableFuture<>();
+		ended.complete(null);
+		return true;
+	}
+
+	void stop() {
+		this.builds.release();
+	}
+
+	/**
+	 * What the last comparison has found.
+	 *
+	 * @param text the differences on any node, or an empty text
+	 * @param own the tables that differ on this node
+	 */
+	private record Findings(String text, Set<String> own, Verdict verdict) {
+
+		static final Findings NONE = new Findings("", Set.of(), Verdict.UNDECIDED);
+
+		static Findings of(List<Difference> differences, Verdict verdict, long self, LongFunction<String> names) {
+			return new Findings(
+					differences.stream().map((one) -> one.describe(names)).collect(Collectors.joining(". ")),
+					differences.stream()
+						.filter((one) -> one.nodes().contains(self))
+						.map(Difference::table)
+						.collect(Collectors.toSet()),
+					verdict);
+		}
+
+	}
+
+}
