@@ -26,7 +26,7 @@ groups:
 
       - alert: OmniPaxosNodeUnhealthy
         # A node without a vote may be meant to have none, and a new log waits during an upgrade.
-        expr: omnipaxos_reason{code!~"storage-failed|log-failed|log-diverged|history-lost|memory-low|no-vote|new-log"} == 1
+        expr: omnipaxos_reason{code!~"storage-failed|log-failed|log-diverged|history-lost|memory-low|tables-differ|no-vote|new-log"} == 1
         for: 1m
         labels:
           severity: warning
@@ -43,6 +43,24 @@ groups:
           summary: "{{ $labels.instance }} has stopped log {{ $labels.log }}: {{ $labels.code }}"
           description: "Its health names the cause. Fix that, and restart the instance."
           runbook_url: "docs/operate/alerts.md#omnipaxosreplicafailed"
+
+      - alert: OmniPaxosTablesDiffer
+        expr: omnipaxos_tables_differ == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The table {{ $labels.table }} of {{ $labels.projection }} differs on {{ $labels.instance }}"
+          description: "Its health says whether to rebuild this instance, or to correct the projection."
+          runbook_url: "docs/operate/alerts.md#omnipaxostablesdiffer"
+
+      - alert: OmniPaxosTablesNotCompared
+        expr: omnipaxos_tables_uncompared_seconds > 6 * 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has not compared {{ $labels.projection }} with all voters for six hours"
+          description: "Its log says which node is left out, and why."
+          runbook_url: "docs/operate/alerts.md#omnipaxostablesnotcompared"
 
       - alert: OmniPaxosPeerUnreachable
         expr: omnipaxos_peer_connected == 0

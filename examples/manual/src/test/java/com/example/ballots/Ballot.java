@@ -1,0 +1,7 @@
+package com.example.ballots;
+
+import io.omnipaxos.autoconfigure.ReplicatedEntry;
+
+@ReplicatedEntry
+record Ballot(String voter, String choice) {
+}
