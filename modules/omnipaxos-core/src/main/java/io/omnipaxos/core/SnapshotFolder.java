@@ -36,6 +36,14 @@ public interface SnapshotFolder {
 		/** Adds the next entries, in log order. */
 		void add(List<Payload> entries);
 
+		/**
+		 * Returns whether the snapshot keeps nothing of its entries. It then also stands
+		 * for those that were trimmed before, so that an empty node can begin with it.
+		 */
+		default boolean discardsEntries() {
+			return false;
+		}
+
 		/** Returns the snapshot of all added entries. */
 		Payload finish();
 

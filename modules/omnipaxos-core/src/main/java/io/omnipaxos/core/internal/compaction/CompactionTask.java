@@ -91,18 +91,18 @@ final class CompactionTask implements SnapshotTask {
 	}
 
 	private Made trimmed(LogSource source) {
-		return new Made(this.wanted, new SessionSearch(this.begin, source).at(this.wanted), null);
+		return new Made(this.wanted, this.wanted, new SessionSearch(this.begin, source).at(this.wanted), null);
 	}
 
 	private Made folded(SnapshotFolder folder, LogSource source) {
 		Folding folding = new Folding(this.begin, folder, source);
 		Payload snapshot = folding.upTo(this.wanted);
-		return new Made(this.wanted, folding.sessions(), SnapshotData.of(snapshot));
+		return new Made(folding.base(), this.wanted, folding.sessions(), SnapshotData.of(snapshot));
 	}
 
 	private Made taken(long index, SnapshotData state, LogSource source) {
 		long end = endBeforeStopSign(index, source);
-		return new Made(end, new SessionSearch(this.begin, source).at(end), state);
+		return new Made(this.begin.base(), end, new SessionSearch(this.begin, source).at(end), state);
 	}
 
 	/**
@@ -142,7 +142,7 @@ final class CompactionTask implements SnapshotTask {
 		}
 		SnapshotData snapshot = result.snapshot();
 		return (snapshot == null) ? new Trimming(local.log(), result.index(), result.sessions()) : new SnapshotWriting(
-				local, new SnapshotId(this.begin.base(), result.index()), result.sessions(), snapshot);
+				local, new SnapshotId(result.base(), result.index()), result.sessions(), snapshot);
 	}
 
 	/** Releases the data once they are in the log or not needed. */
@@ -162,11 +162,12 @@ final class CompactionTask implements SnapshotTask {
 	/**
 	 * The result that replaces the compacted entries.
 	 *
+	 * @param base index below which the entries count as trimmed
 	 * @param index number of entries that are compacted
 	 * @param sessions session table at that index
 	 * @param snapshot snapshot of the entries, or {@code null} if they are only dropped
 	 */
-	private record Made(long index, SessionTable sessions, @Nullable SnapshotData snapshot) {
+	private record Made(long base, long index, SessionTable sessions, @Nullable SnapshotData snapshot) {
 	}
 
 }

@@ -37,6 +37,8 @@ final class Folding {
 
 	private SessionTable sessions;
 
+	private long base;
+
 	/**
 	 * Starts a fold.
 	 * @param begin state of the log when the compaction starts
@@ -60,7 +62,8 @@ final class Folding {
 			fold.add(payloads(entries));
 			cursor += entries.size();
 		}
-		return fold.finish(new SnapshotId(this.begin.base(), index));
+		this.base = fold.discardsEntries() ? 0 : this.begin.base();
+		return fold.finish(new SnapshotId(this.base, index));
 	}
 
 	private Fold beginFold() {
@@ -94,6 +97,13 @@ final class Folding {
 			}
 		}
 		return payloads;
+	}
+
+	/**
+	 * Returns the first index that the snapshot covers, after all entries were folded.
+	 */
+	long base() {
+		return this.base;
 	}
 
 	/** Returns the session table at the index, after all entries were folded. */
