@@ -52,6 +52,18 @@ class AddedNodeTests {
 				"Add the node with the address of its web server, such as '4=http://kv-4:8080'");
 	}
 
+	/** With a secret, the node could still announce its address. */
+	@Test
+	void aNodeWhoseAddressStaysUnknownIsReportedAsSuch() {
+		this.nodes.add(node(1, ClusterConfig.of(1, 1),
+				new PeerStreams(FoundInstance.SECRET, Map.of(ONE, URI.create("http://127.0.0.1:1")))));
+		this.nodes.get(0).log(TYPE).append("before").join();
+		assertThat(this.nodes.get(0).changeMembers(MemberChange.adding(4), Duration.ofSeconds(2)))
+			.failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withMessageContainingAll("knows no address of it", "'4=https://host:port'");
+	}
+
 	/** Otherwise, the others would accept connections from any machine. */
 	@Test
 	void anotherMachineIsNotAddedToNodesThatOnlyTrustTheirOwn() {

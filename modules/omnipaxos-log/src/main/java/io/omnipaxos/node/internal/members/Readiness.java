@@ -155,7 +155,12 @@ record Readiness(ClusterView view) {
 	private @Nullable Obstacle ofNode(NodeId node, @Nullable Answer answer, String log, ClusterConfig present) {
 		if (answer == null) {
 			PeerConnection connection = this.view.connections().get(node);
-			String cause = (connection == null || connection.connected()) ? "" : " (%s)".formatted(connection.detail());
+			if (connection == null) {
+				return Obstacle.passing(("%s has not answered, and this node knows no address of it. Start it,"
+						+ " and add it with the address of its web server, as in '%s=https://host:port'")
+					.formatted(node, node.value()));
+			}
+			String cause = connection.connected() ? "" : " (%s)".formatted(connection.detail());
 			return Obstacle.passing("%s has not answered%s. It has to be running, and needs the addresses of the others"
 				.formatted(node, cause));
 		}
