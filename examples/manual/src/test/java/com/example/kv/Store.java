@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.core.LogEntry;
+import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 
@@ -26,7 +27,7 @@ class Store {
 
 	Store(ReplicatedLog<KeyValue> log) {
 		this.log = log;
-		this.applied = log.follow(0, this::apply);
+		this.applied = log.follow(0, this::apply, FollowOptions.DEFAULT.keepingHistory());
 	}
 
 	@PutMapping("/kv/{key}")
@@ -43,8 +44,8 @@ class Store {
 		if (entry instanceof LogEntry.Decided<KeyValue> decided) {
 			this.latest.put(decided.value().key(), decided.value());
 		}
-		else if (entry instanceof LogEntry.Trimmed) {
-			throw new IllegalStateException("Entries are missing: " + entry);
+		else if (entry instanceof LogEntry.Trimmed || entry instanceof LogEntry.Snapshotted) {
+			throw new IllegalStateException("Entries are missing, because the log was compacted");
 		}
 	}
 

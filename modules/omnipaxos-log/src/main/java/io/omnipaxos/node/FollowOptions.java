@@ -11,7 +11,7 @@ public final class FollowOptions {
 	 * If the listener throws an exception, its subscription ends. It is named after its
 	 * class.
 	 */
-	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false, Purpose.UNDECLARED);
+	public static final FollowOptions DEFAULT = new FollowOptions(null, null, 0, false, false, Purpose.UNDECLARED);
 
 	private final @Nullable String name;
 
@@ -21,20 +21,24 @@ public final class FollowOptions {
 
 	private final boolean keepingEntries;
 
+	private final boolean keepingHistory;
+
 	private final Purpose purpose;
 
 	private FollowOptions(@Nullable String name, @Nullable Backoff pauses, int attempts, boolean keepingEntries,
-			Purpose purpose) {
+			boolean keepingHistory, Purpose purpose) {
 		this.name = name;
 		this.pauses = pauses;
 		this.attempts = attempts;
 		this.keepingEntries = keepingEntries;
+		this.keepingHistory = keepingHistory;
 		this.purpose = purpose;
 	}
 
 	/** Names the subscription, for health, metrics and log lines. */
 	public FollowOptions named(String other) {
-		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries, this.purpose);
+		return new FollowOptions(other, this.pauses, this.attempts, this.keepingEntries, this.keepingHistory,
+				this.purpose);
 	}
 
 	/**
@@ -59,7 +63,7 @@ public final class FollowOptions {
 			throw new IllegalArgumentException("Pauses must grow: from %s to %s".formatted(first, longest));
 		}
 		return new FollowOptions(this.name, new Backoff(first, longest), this.attempts, this.keepingEntries,
-				this.purpose);
+				this.keepingHistory, this.purpose);
 	}
 
 	/**
@@ -73,7 +77,7 @@ public final class FollowOptions {
 		if (most < 0) {
 			throw new IllegalArgumentException("There can't be %s attempts".formatted(most));
 		}
-		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries, this.purpose);
+		return new FollowOptions(this.name, this.pauses, most, this.keepingEntries, this.keepingHistory, this.purpose);
 	}
 
 	/**
@@ -85,7 +89,21 @@ public final class FollowOptions {
 	 * node itself receives a snapshot from its peers because it was down for a long time.
 	 */
 	public FollowOptions keepingEntries() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, true, this.purpose);
+		return new FollowOptions(this.name, this.pauses, this.attempts, true, this.keepingHistory, this.purpose);
+	}
+
+	/**
+	 * Declares that the listener needs the whole history at each start. Until this node
+	 * stops, {@linkplain OmniPaxosNode.Builder#retain a retention} then lets no entry
+	 * expire, even after the subscription has ended, and an operator's trim is refused. A
+	 * snapshotter still compacts the log, because its snapshot stands for the history.
+	 * <p>
+	 * The declaration is not stored, so every node has to make it at each start. With
+	 * Spring Boot, follow before the application is ready, for which expiry waits up to
+	 * five minutes. Otherwise, follow before the node starts.
+	 */
+	public FollowOptions keepingHistory() {
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, true, this.purpose);
 	}
 
 	/**
@@ -100,22 +118,33 @@ public final class FollowOptions {
 	 * because that listener may be waiting for the node to become ready.
 	 */
 	public FollowOptions inBackground() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, Purpose.BACKGROUND);
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, this.keepingHistory,
+				Purpose.BACKGROUND);
 	}
 
 	/**
 	 * Declares that the node answers its requests from what this listener builds. The
 	 * node is then down if the listener has failed, and while one of its calls or queries
-	 * hangs for more than three times the node's {@linkplain ManagedNode#tolerance()
-	 * tolerance}. This is the opposite of {@link #inBackground()}.
+	 * hangs or is retried for more than three times the node's
+	 * {@linkplain ManagedNode#tolerance() tolerance}. This is the opposite of
+	 * {@link #inBackground()}.
 	 * <p>
 	 * Without either option, a listener that the application's start lets follow from
 	 * index 0 is the node's state during its replay, and once it has been
-	 * {@linkplain Subscription#read(java.util.function.Supplier) queried}. The start is
-	 * what the thread that has built the node does until the application is ready.
+	 * {@linkplain Subscription#read(java.util.function.Supplier) queried}, except while
+	 * it waits for a retry. The start is what the thread that has built the node does
+	 * until the application is ready.
+	 * <p>
+	 * If a failure has ended the subscription, the next one with the same
+	 * {@linkplain #named name} takes over, and the node is up once that has caught up.
+	 * Without names, the next one has to have the same listener class, or two of these:
+	 * the same class declares it, it captures no other types, and it begins at the
+	 * position of the failure. Once the failed subscription is closed, only one with this
+	 * option takes over.
 	 */
 	public FollowOptions asState() {
-		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, Purpose.STATE);
+		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, this.keepingHistory,
+				Purpose.STATE);
 	}
 
 	/** Returns whether the listener was declared {@linkplain #asState() as state}. */
@@ -133,6 +162,14 @@ public final class FollowOptions {
 	/** Returns whether entries are kept for the listener. */
 	public boolean isKeepingEntries() {
 		return this.keepingEntries;
+	}
+
+	/**
+	 * Returns whether the listener {@linkplain #keepingHistory() needs the whole
+	 * history}.
+	 */
+	public boolean isKeepingHistory() {
+		return this.keepingHistory;
 	}
 
 	/** Returns the name, or {@code null} to use the name of the listener's class. */

@@ -55,13 +55,13 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		this.storage = storage;
 		if (builder.neighbour != null) {
 			this.runtime.exchange().answerAs(builder.neighbour.runtime.exchange());
-			logs.forEach(builder.neighbour::leadWith);
+			logs.forEach(builder.neighbour::pairWith);
 			this.runtime.stateRules().eraseLike(builder.neighbour.runtime.stateRules());
 		}
 	}
 
-	private void leadWith(ReplicatedLog<?> other) {
-		this.logs.stream().filter((log) -> log.name().equals(other.name())).forEach((log) -> log.leadWith(other));
+	private void pairWith(DefaultReplicatedLog<?> other) {
+		this.logs.stream().filter((log) -> log.name().equals(other.name())).forEach((log) -> log.pairWith(other));
 	}
 
 	/**
@@ -445,7 +445,8 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 		 * Has a log keep at least its last entries, and compact the older ones
 		 * automatically. With a snapshotter, these become a snapshot. <b>Without one,
 		 * they are deleted,</b> and a listener that wants them receives a
-		 * {@link io.omnipaxos.core.LogEntry.Trimmed}. Either way, new nodes can join.
+		 * {@link io.omnipaxos.core.LogEntry.Trimmed}. Either way, new nodes can join. A
+		 * listener can {@linkplain FollowOptions#keepingHistory() prevent the deletion}.
 		 * Releases without this method can't read a log whose entries have expired.
 		 * @param log name of a plain log. If there is none, {@link #build()} fails
 		 * @param entries least number of entries to keep

@@ -7,7 +7,9 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.test.internal.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -17,6 +19,8 @@ import static org.awaitility.Awaitility.await;
 class RetentionTests {
 
 	private static final NodeId N1 = new NodeId(1);
+
+	private static final NodeId N2 = new NodeId(2);
 
 	private static final int RETAINED = 50;
 
@@ -39,9 +43,66 @@ class RetentionTests {
 	}
 
 	@Test
+	void aNewNodeJoinsOnceEntriesHaveExpiredBeyondATrim() {
+		try (TestCluster cluster = retaining(1).start()) {
+			ReplicatedLog<String> log = cluster.log(N1);
+			append(log, 20);
+			await().untilAsserted(() -> assertThat(log.trim(10)).succeedsWithin(Patience.LIMIT));
+			append(log, 300);
+			await().until(() -> log.indexes().compacted() > 10);
+			cluster.start(N2);
+			resultOf(cluster.node(N1).changeMembers(MemberChange.adding(2), Patience.LIMIT));
+			assertThat(cluster.log(N2).read(0)).containsInstanceOf(LogEntry.Trimmed.class);
+		}
+	}
+
+	@Test
+	void aNodeKeepsTheHistoryForItsListenerEvenIfAnotherOrdersASnapshot() {
+		try (TestCluster cluster = retaining(2).start()) {
+			cluster.log(N2).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory()).close();
+			append(cluster.log(N1), 300);
+			resultOf(cluster.log(N2).readBarrier());
+			resultOf(cluster.log(N1).snapshot(false));
+			await().during(Duration.ofMillis(200)).until(() -> cluster.log(N2).indexes().compacted() == 0);
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void theHistoryOutlastsARestartAndExpiresIfNoListenerAsksAgain() {
+		try (TestCluster cluster = retaining(1).start()) {
+			cluster.log(N1).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
+			append(cluster.log(N1), 300);
+			cluster.kill(N1);
+			long restart = System.nanoTime();
+			cluster.start(N1);
+			await().until(() -> cluster.log(N1).indexes().compacted() > 0);
+			assertThat(Duration.ofNanos(System.nanoTime() - restart)).isGreaterThan(cluster.node(N1).tolerance());
+		}
+	}
+
+	/** The writer of a shared directory is such a server. */
+	@Test
+	void anotherServerInTheSameProcessKeepsTheHistoryToo() {
+		try (TestCluster cluster = retaining(1).start();
+				OmniPaxosNode writer = cluster.node(N1)
+					.another(cluster.node(N1).config())
+					.storage(new MemoryStorageFactory())
+					.build()) {
+			cluster.log(N1).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
+			writer.start();
+			ReplicatedLog<String> log = writer.log(TestCluster.TEXTS);
+			append(log, 300);
+			resultOf(log.snapshot(true));
+			assertThat(log.indexes().compacted()).isZero();
+		}
+	}
+
+	@Test
 	void noSnapshotTakesTheRetainedEntries() {
 		try (TestCluster cluster = retaining(1).with(TextSnapshotter.type()).start()) {
 			ReplicatedLog<String> log = cluster.log(N1);
+			log.watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
 			resultOf(log.snapshot(false));
 			append(log, 300);
 			await().until(() -> log.indexes().compacted() > 0);

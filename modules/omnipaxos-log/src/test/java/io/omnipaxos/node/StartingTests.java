@@ -27,6 +27,13 @@ class StartingTests {
 	private static final NodeId N1 = new NodeId(1);
 
 	@Test
+	void anAppendBeforeTheStartSaysWhereItBelongs() {
+		assertThat(TestCluster.of(1).build(N1).log(TestCluster.TEXTS).append("early")).failsWithin(Patience.LIMIT)
+			.withThrowableThat()
+			.withMessageContaining("ApplicationRunner");
+	}
+
+	@Test
 	void aClusterNeedsATransport() {
 		OmniPaxosNode node = OmniPaxosNode.builder(TestCluster.of(3).build(N1).config())
 			.storage(new MemoryStorageFactory("data", 0))

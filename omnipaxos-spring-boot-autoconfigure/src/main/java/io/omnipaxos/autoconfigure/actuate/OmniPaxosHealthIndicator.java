@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -94,6 +95,7 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 			details.put("code", reason.code().toString());
 			details.put("reason", reason.text());
 		}
+		PlainLogs.retentionWarning(log).ifPresent((warning) -> details.put("warning", warning));
 		return details;
 	}
 

@@ -15,6 +15,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
@@ -60,7 +61,7 @@ class TrimTests {
 	}
 
 	@Test
-	void entriesAreKeptForAListenerThatStartsFromZeroUntilItIsClosed() {
+	void entriesAreKeptForAListenerThatEachStartLetsFollowFromZero() {
 		ReplicatedLog<String> log = startWith(PLAIN);
 		Subscription store = log.follow(0,
 				(entry) -> assertThat(entry).isNotEqualTo(new LogEntry.Decided<>(2, "fatal")),
@@ -73,7 +74,21 @@ class TrimTests {
 		assertRefused(log, "Give the log a snapshotter");
 
 		store.close();
-		await().until(() -> trim(log, 2).getStatus() == 200);
+		assertRefused(log, "To trim anyway, let the application call ReplicatedLog.trim");
+		await().untilAsserted(() -> assertThat(log.trim(2)).succeedsWithin(Patience.LIMIT));
+	}
+
+	@Test
+	void aLaterListenerKeepsEntriesUntilItIsClosedUnlessItNeedsTheHistory() {
+		ReplicatedLog<String> log = startWith(PLAIN);
+		new NodeHealth(this.node).includeNewListeners();
+		Subscription export = log.follow(0, TrimTests::ignore);
+		assertRefused(log, "from index 0");
+		export.close();
+		await().until(() -> trim(log, 1).getStatus() == 200);
+
+		log.follow(0, TrimTests::ignore, FollowOptions.DEFAULT.keepingHistory()).close();
+		assertRefused(log, "needs the whole history");
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.util.function.LongSupplier;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.LogSubscription;
+import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.Replicated;
@@ -107,12 +108,9 @@ final class ReplayCheck {
 				return HealthCode.UPGRADE_NEEDED.with("A listener waits, because " + unreadable);
 			}
 		}
-		for (SubscriptionStatus state : log.followers().ofState(this.replayEnd)) {
-			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
-				return HealthCode.STATE_FAILED
-					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
-					.and(EXEMPTION);
-			}
+		HealthReason ofState = reasonAgainstState(log.followers());
+		if (ofState != null) {
+			return ofState;
 		}
 		if (!this.replayed && this.goal != UNKNOWN) {
 			SubscriptionStatus slowest = slowest(listeners, log.indexes().compacted());
@@ -126,6 +124,21 @@ final class ReplayCheck {
 		}
 		String snapshots = log.snapshotProblem();
 		return (snapshots != null) ? HealthCode.SNAPSHOT_FAILED.with(snapshots) : null;
+	}
+
+	private @Nullable HealthReason reasonAgainstState(Subscriptions<?> listeners) {
+		for (SubscriptionStatus state : listeners.ofState(this.replayEnd)) {
+			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
+				return HealthCode.STATE_FAILED
+					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
+					.and(EXEMPTION);
+			}
+		}
+		SubscriptionStatus recovering = listeners.recovering(this.replayEnd);
+		return (recovering != null) ? HealthCode.CATCHING_UP.with()
+			.and("The listener %s follows again after a failure, and is %s entries behind".formatted(recovering.name(),
+					recovering.behind()))
+				: null;
 	}
 
 	/**

@@ -127,7 +127,7 @@ class PlainLogHealthTests {
 		this.log.follow(0, this.slowListener, FollowOptions.DEFAULT.named("paused"));
 		this.log.pause("paused");
 		this.log.follow(0, throwing);
-		this.log.follow(0, throwing, FollowOptions.DEFAULT.retrying());
+		this.log.follow(0, throwing, FollowOptions.DEFAULT.named("retried").retrying());
 
 		awaitUp();
 
@@ -201,10 +201,19 @@ class PlainLogHealthTests {
 	@Tag("full")
 	void aNodeIsDownWhileQueriesWaitForTheRetriesOfItsState() {
 		CompletableFuture<Integer> query = this.log
-			.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.retrying())
+			.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.retrying().asState())
 			.read(() -> 1);
 		awaitReason(HealthCode.STATE_FAILED, "a bug");
 		assertThat(query).isNotDone();
+	}
+
+	@Test
+	@Tag("full")
+	void aNodeStaysUpWhileAnExportThatWasQueriedWaitsForItsRetries() {
+		Subscription export = this.log.follow(0, PlainLogHealthTests::fail, FollowOptions.DEFAULT.retrying());
+		assertThat(export.read(0, () -> 1)).succeedsWithin(Patience.LIMIT);
+		awaitUp();
+		await().during(this.node.tolerance().multipliedBy(4)).until(() -> reason() == null);
 	}
 
 	private static void fail(LogEntry<String> entry) {

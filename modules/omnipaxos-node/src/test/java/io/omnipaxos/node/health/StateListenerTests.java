@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -37,6 +39,8 @@ class StateListenerTests {
 
 	private final NodeHealth health = new NodeHealth(this.node);
 
+	private final CompletableFuture<Boolean> repaired = new CompletableFuture<>();
+
 	@BeforeEach
 	void restart() {
 		try (OmniPaxosNode before = build()) {
@@ -48,6 +52,7 @@ class StateListenerTests {
 
 	@AfterEach
 	void stop() {
+		this.repaired.complete(true);
 		this.node.close();
 	}
 
@@ -79,6 +84,88 @@ class StateListenerTests {
 
 		this.log.follow(0, failingAt("old"), FollowOptions.DEFAULT.asState());
 		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, false", "1, false", "1, true" })
+	void aStoreThatFollowsAgainIsUpOnceItHasCaughtUpAndStaysTheState(long from, boolean closes) {
+		Subscription failed = failedStore(FollowOptions.DEFAULT);
+		if (closes) {
+			failed.close();
+		}
+		this.log.follow(from, this::applyOnceRepaired,
+				closes ? FollowOptions.DEFAULT.asState() : FollowOptions.DEFAULT);
+		awaitHealth(HealthCode.CATCHING_UP);
+		this.repaired.complete(true);
+		awaitHealth(null);
+		assertThat(this.log.subscriptions()).hasSize(1);
+
+		this.log.append("fatal").join();
+		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@Test
+	void aNamedStoreIsOnlyReplacedByItsName() {
+		failedStore(FollowOptions.DEFAULT.named("store"));
+		this.repaired.complete(true);
+		this.log.follow(1, this::applyOnceRepaired).reached(2).join();
+		awaitHealth(HealthCode.STATE_FAILED);
+
+		this.log.follow(2, failingAt("fatal"), FollowOptions.DEFAULT.named("store"));
+		awaitHealth(null);
+	}
+
+	@Test
+	void theLambdaOfAClientDoesNotReplaceAStoreOfTheSameClass() {
+		failedStore(FollowOptions.DEFAULT);
+		StringBuilder client = new StringBuilder();
+		this.log.follow(0, client::append).reached(2).join();
+		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@Test
+	void aStoreMayFollowAgainJustBeforeItsListenerThrows() {
+		FollowOptions store = FollowOptions.DEFAULT.named("store").asState();
+		awaitFailure(this.log.follow(0, (entry) -> {
+			this.log.follow(0, failingAt("fatal"), store);
+			throw new IllegalStateException("a bug");
+		}, store));
+		awaitHealth(null);
+	}
+
+	@Test
+	void anExportThatFollowsAgainAndFailsAgainLeavesTheNodeUp() {
+		Subscription export = this.log.follow(0, failingAt("new"));
+		this.log.append("new").join();
+		assertThat(export.ended()).failsWithin(Patience.LIMIT);
+		awaitFailure(this.log.follow(0, failingAt("old")));
+		awaitHealth(null);
+	}
+
+	@Test
+	void closingAFailedListenerEndsTheGuessThatItIsTheState() {
+		failedStore(FollowOptions.DEFAULT).close();
+		awaitFailure(this.log.follow(1, this::apply));
+		awaitHealth(null);
+	}
+
+	private Subscription failedStore(FollowOptions options) {
+		Subscription store = this.log.follow(0, this::apply, options);
+		store.read(() -> 1).join();
+		this.health.includeNewListeners();
+		awaitHealth(null);
+		this.log.append("new").join();
+		awaitHealth(HealthCode.STATE_FAILED);
+		return store;
+	}
+
+	private void apply(LogEntry<String> entry) {
+		failingAt("new").onEntry(entry);
+	}
+
+	private void applyOnceRepaired(LogEntry<String> entry) {
+		this.repaired.join();
+		failingAt("fatal").onEntry(entry);
 	}
 
 	private static LogListener<String> failingAt(String word) {

@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.follow;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -102,6 +103,14 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Why the listener receives nothing more, if it has failed. */
 	private volatile @Nullable HoldUp end;
 
+	/** It is {@code null} if the listener can't be a store. */
+	private final @Nullable ListenerIdentity identity;
+
+	/** The failed subscription of the same store, which this one has replaced. */
+	private volatile @Nullable ListenerReport predecessor;
+
+	private volatile long decidedAtStart = Long.MAX_VALUE;
+
 	/** Creates a subscription, which is to be started. */
 	LogSubscription(FollowedLog<T> log, long from, LogListener<T> listener, FollowOptions options, Standing standing,
 			WatchPool pool, SnapshotBudget snapshots) {
@@ -114,6 +123,8 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.kept = new KeptEntries(this, listener);
 		this.state = (listener instanceof PieceListener<T> pieces) ? pieces : null;
 		this.followingState = listener instanceof StateFollower<T>;
+		this.identity = (this.followingState || options.isInBackground()) ? null
+				: new ListenerIdentity(options.name(), listener.getClass());
 		this.watch = listener instanceof Watch<T>;
 		if (listener instanceof Watch<T> watching) {
 			this.carrier = pool.carrier(() -> guarded(() -> turn(watching)), this.call, this.finished);
@@ -146,7 +157,8 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		if (status.isStopped()) {
 			sealed(status.indexes().decided());
 		}
-		decided(view.indexes().decided());
+		this.decidedAtStart = view.indexes().decided();
+		decided(this.decidedAtStart);
 		if (this.state != null) {
 			this.state.begin(this);
 		}
@@ -410,16 +422,38 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		return this.listener.name();
 	}
 
-	boolean hasFailed() {
-		return this.end != null;
+	/** A store may follow again from its listener, just before that throws. */
+	boolean mayBeFailing() {
+		return this.end != null || this.carrier.isCaller();
 	}
 
 	Standing standing() {
 		return this.standing;
 	}
 
-	boolean isLive() {
-		return this.delivery.isLive();
+	/** Takes over what a failed subscription of the same store has meant for the node. */
+	void succeed(ListenerReport failed) {
+		this.predecessor = failed;
+		this.queried.compareAndSet(false, failed.queried().getAsBoolean());
+		this.standing = Collections.min(List.of(this.standing, failed.standing()));
+	}
+
+	/** Returns whether it has replaced a failed subscription, and not yet caught up. */
+	boolean isRecovering() {
+		return this.predecessor != null && position() < this.decidedAtStart;
+	}
+
+	ListenerReport report() {
+		SubscriptionStatus status = status();
+		boolean declaredState = this.options.isState();
+		long replayed = this.delivery.isLive() ? Long.MAX_VALUE : status.position();
+		ListenerReport before = this.predecessor;
+		if (before != null) {
+			declaredState |= before.declaredState();
+			replayed = Math.max(replayed, before.replayed());
+		}
+		return new ListenerReport(status, this.standing, this.identity, declaredState, replays(), replayed,
+				this.end != null, this.queried::get);
 	}
 
 	boolean isWatch() {
@@ -428,7 +462,8 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns whether the listener would need the whole log again after a restart. */
 	boolean replays() {
-		return this.from == 0 && !isInBackground();
+		ListenerReport before = this.predecessor;
+		return (this.from == 0 && !isInBackground()) || (before != null && before.replays());
 	}
 
 	boolean isInBackground() {
@@ -453,10 +488,6 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Returns an identity for this subscription that does not refer to it. */
 	Object key() {
 		return this.queried;
-	}
-
-	BooleanSupplier queried() {
-		return this.queried::get;
 	}
 
 	/** Returns whether the reason for its end is no longer of interest. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of a log: those that have not ended, started or not, and until they
- * are closed, the reports of those whose listener has failed. Thread-safe.
+ * are closed or replaced, the reports of those whose listener has failed. Thread-safe.
  *
  * @param <T> type of the entries
  */
@@ -42,7 +42,9 @@ public final class Subscriptions<T> {
 	private final List<LogSubscription<T>> open = new CopyOnWriteArrayList<>();
 
 	/** The latest ones by their identity, without a reference to the listener. */
-	private final Map<Object, Report> failed = Collections.synchronizedMap(new LinkedHashMap<>());
+	private final Map<Object, ListenerReport> failed = Collections.synchronizedMap(new LinkedHashMap<>());
+
+	private final Succession succession = new Succession();
 
 	/** Number of backups that are reading the log. */
 	private final AtomicInteger copies = new AtomicInteger();
@@ -64,6 +66,15 @@ public final class Subscriptions<T> {
 	private final Thread main = Thread.currentThread();
 
 	private volatile boolean ready;
+
+	/**
+	 * These two names outlast their subscriptions, because the next start repeats them.
+	 */
+	private volatile @Nullable String keepingHistory;
+
+	private volatile @Nullable String replayingState;
+
+	private volatile boolean historyKeptLate;
 
 	/** Tells whether its caller is setting up a lasting part of the application. */
 	private volatile BooleanSupplier settingUp = () -> false;
@@ -89,9 +100,21 @@ public final class Subscriptions<T> {
 			FollowOptions options) {
 		LogSubscription<T> subscription = new LogSubscription<>(log, from, listener, options,
 				standingOf(from, listener, options), this.pool, this.snapshots);
+		if (this.keepingHistory == null && options.isKeepingHistory()) {
+			this.historyKeptLate = this.ready;
+			this.keepingHistory = subscription.name();
+		}
+		if (this.replayingState == null && subscription.standing() == Standing.STATE && subscription.replays()) {
+			this.replayingState = subscription.name();
+		}
+		Object replaced = this.succession.added(subscription, this.open);
 		this.open.add(subscription);
 		this.names.merge(subscription.name(), 1, Integer::sum);
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
+		ListenerReport last = (replaced != null) ? this.failed.remove(replaced) : null;
+		if (last != null) {
+			reportEnds(Set.of(last.status().name()));
+		}
 		return subscription;
 	}
 
@@ -117,6 +140,10 @@ public final class Subscriptions<T> {
 		this.ready = true;
 	}
 
+	public boolean isApplicationReady() {
+		return this.ready;
+	}
+
 	/** Counts a listener as the application's own if a condition holds on its caller. */
 	public void ownIf(BooleanSupplier settingUp) {
 		this.settingUp = settingUp;
@@ -135,36 +162,55 @@ public final class Subscriptions<T> {
 		this.lengthCheck.tick(barriers);
 	}
 
+	/** Returns the name of a listener that has asked for the history, or {@code null}. */
+	public @Nullable String keepingHistory() {
+		return this.keepingHistory;
+	}
+
+	/** Returns whether that listener was only added after the application was ready. */
+	public boolean isHistoryKeptLate() {
+		return this.historyKeptLate;
+	}
+
 	/**
-	 * Returns the name of a listener that needs the whole log, or {@code null}. It may
-	 * have failed, but the application will start it again.
+	 * Returns the name of a listener that seems to need the whole log, or {@code null}.
+	 * It may have ended, but the application will start it again.
 	 */
 	public @Nullable String replaying() {
-		return reports(LogSubscription::replays).filter(Report::replays)
-			.map((report) -> report.status().name())
+		String state = this.replayingState;
+		return (state != null) ? state
+				: reports(LogSubscription::replays).filter(ListenerReport::replays)
+					.map((report) -> report.status().name())
+					.findFirst()
+					.orElse(null);
+	}
+
+	/**
+	 * Returns the progress of the listeners that are the node's state.
+	 * @param replayEnd length of the log at the start of the application
+	 */
+	public List<SubscriptionStatus> ofState(long replayEnd) {
+		return reports((one) -> one.standing() == Standing.STATE).filter((report) -> report.isState(replayEnd))
+			.map(ListenerReport::status)
+			.toList();
+	}
+
+	/** Returns one of these that is catching up after a failure, or {@code null}. */
+	public @Nullable SubscriptionStatus recovering(long replayEnd) {
+		return this.open.stream()
+			.filter(LogSubscription::isRecovering)
+			.map(LogSubscription::report)
+			.filter((report) -> report.isState(replayEnd) && report.status().condition() != Condition.PAUSED)
+			.map(ListenerReport::status)
 			.findFirst()
 			.orElse(null);
 	}
 
-	/**
-	 * Returns the progress of the listeners that are the node's state. One that gets no
-	 * queries may be an export, whose target fails on all nodes at once. So it only
-	 * counts during its replay, and not while it waits for a retry.
-	 * @param replayEnd length of the log at the start of the application
-	 */
-	public List<SubscriptionStatus> ofState(long replayEnd) {
-		return reports((one) -> one.standing() == Standing.STATE)
-			.filter((report) -> report.standing() == Standing.STATE)
-			.filter((report) -> report.queried().getAsBoolean() || report.isInReplay(replayEnd))
-			.map(Report::status)
-			.toList();
-	}
-
 	/** Returns the reports of some open subscriptions, and of all that have failed. */
-	private Stream<Report> reports(Predicate<LogSubscription<T>> wanted) {
+	private Stream<ListenerReport> reports(Predicate<LogSubscription<T>> wanted) {
 		// A subscription that is failing is in both collections for a moment.
-		Map<Object, Report> reports = new LinkedHashMap<>();
-		this.open.stream().filter(wanted).forEach((one) -> reports.put(one.key(), Report.of(one)));
+		Map<Object, ListenerReport> reports = new LinkedHashMap<>();
+		this.open.stream().filter(wanted).forEach((one) -> reports.put(one.key(), one.report()));
 		synchronized (this.failed) {
 			reports.putAll(this.failed);
 		}
@@ -223,9 +269,10 @@ public final class Subscriptions<T> {
 	public synchronized void ended(LogSubscription<T> subscription) {
 		Set<String> gone = new HashSet<>(namesOfFailed());
 		gone.add(subscription.name());
-		Report last = Report.of(subscription);
+		ListenerReport last = subscription.report();
 		boolean forgotten = subscription.isDismissed() || (subscription.isWatch() && last.standing() == Standing.GUEST);
-		if (last.status().condition() == Condition.FAILED && !forgotten) {
+		boolean replaced = this.succession.ended(subscription, this.open.contains(subscription));
+		if (last.status().condition() == Condition.FAILED && !forgotten && !replaced) {
 			remember(subscription.key(), last);
 		}
 		else {
@@ -235,18 +282,24 @@ public final class Subscriptions<T> {
 		if (this.open.remove(subscription)) {
 			this.names.computeIfPresent(subscription.name(), (name, count) -> (count > 1) ? count - 1 : null);
 		}
+		reportEnds(gone);
+	}
+
+	/** Tells the observers which of these names are no longer in use. */
+	private void reportEnds(Set<String> candidates) {
+		Set<String> gone = new HashSet<>(candidates);
 		gone.removeAll(namesOfFailed());
 		gone.removeIf(this.names::containsKey);
 		gone.forEach((name) -> this.observersOfEnds.forEach((observer) -> observer.accept(name)));
 	}
 
 	/** Clients that leave must not displace the report of the node's state. */
-	private void remember(Object key, Report report) {
+	private void remember(Object key, ListenerReport report) {
 		synchronized (this.failed) {
 			this.failed.put(key, report);
 			if (this.failed.size() > MAX_FAILED) {
 				this.failed.values()
-					.remove(Collections.max(this.failed.values(), Comparator.comparing(Report::standing)));
+					.remove(Collections.max(this.failed.values(), Comparator.comparing(ListenerReport::standing)));
 			}
 		}
 	}
@@ -298,26 +351,12 @@ public final class Subscriptions<T> {
 			.toList();
 	}
 
-	private Stream<Report> shown() {
+	private Stream<ListenerReport> shown() {
 		Map<String, LogSubscription<T>> slowest = this.open.stream()
 			.filter(LogSubscription::isWatch)
 			.collect(Collectors.toMap(LogSubscription::name, Function.identity(),
 					BinaryOperator.minBy(Comparator.comparingLong(LogSubscription::position))));
 		return reports((one) -> !one.isWatch() || one.equals(slowest.get(one.name())));
-	}
-
-	private record Report(SubscriptionStatus status, Standing standing, boolean replays, boolean live, boolean ended,
-			BooleanSupplier queried) {
-
-		static Report of(LogSubscription<?> subscription) {
-			return new Report(subscription.status(), subscription.standing(), subscription.replays(),
-					subscription.isLive(), subscription.hasFailed(), subscription.queried());
-		}
-
-		boolean isInReplay(long end) {
-			return !this.live && this.status.position() < end && this.status.condition() != Condition.WAITING;
-		}
-
 	}
 
 }

@@ -3,6 +3,7 @@ package io.omnipaxos.node.internal.log;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogIndexes;
@@ -57,13 +58,19 @@ public record Retention(EntryType<?> type, long entries) {
 		return Math.max(LEAST_INTERVAL, this.entries / 2);
 	}
 
-	/** Returns what replaces the older entries. */
-	public SnapshotSource snapshots() {
+	/**
+	 * Returns what replaces the older entries.
+	 * @param held tells whether none may expire now, even if another node asks for that
+	 */
+	public SnapshotSource snapshots(BooleanSupplier held) {
 		return Objects.requireNonNullElse(SnapshotSource.of(this.type),
-				(task, log) -> task.fold(Retention::expire, log));
+				(task, log) -> task.fold((base) -> expire(base, held), log));
 	}
 
-	private static SnapshotFolder.Fold expire(@Nullable Payload base) {
+	private static SnapshotFolder.Fold expire(@Nullable Payload base, BooleanSupplier held) {
+		if (held.getAsBoolean()) {
+			throw new IllegalStateException("This node keeps the whole history for its listeners");
+		}
 		if (base != null && !isExpiry(base)) {
 			throw new IllegalStateException(
 					"The log has a snapshot, which would expire with its entries. Give the log its snapshotter again");
@@ -72,6 +79,11 @@ public record Retention(EntryType<?> type, long entries) {
 
 			@Override
 			public void add(List<Payload> entries) {
+			}
+
+			@Override
+			public boolean discardsEntries() {
+				return true;
 			}
 
 			@Override

@@ -114,7 +114,18 @@ public final class DefaultReplicatedLog<T>
 
 	/** Sets how many of its last entries the log keeps, before the node starts. */
 	public void retain(long entries) {
-		this.life.retention = new Retention(this.type, entries);
+		Retention retention = new Retention(this.type, entries);
+		this.life.retention = retention;
+		this.life.expiry = (this.type.snapshots() == null) ? new ExpiryGuard(retention, this.subscriptions) : null;
+	}
+
+	/** Returns the guard of a log whose retention deletes entries. */
+	public Optional<ExpiryGuard> expiry() {
+		return Optional.ofNullable(this.life.expiry);
+	}
+
+	boolean holdsExpiry() {
+		return expiry().filter((guard) -> guard.holds(indexes(), status().full())).isPresent();
 	}
 
 	/** Returns the retention of the log, if it has one. */
@@ -144,10 +155,12 @@ public final class DefaultReplicatedLog<T>
 	void starting(Replica starting, Release.Source peers) {
 		this.life.releases = (this.participants instanceof Release.Source own) ? own : peers;
 		this.gate.starting(starting);
+		expiry().ifPresent((guard) -> guard.starting(starting.view()));
 		Retention retention = retention();
 		if (retention != null) {
 			starting.compactions()
-				.limitSnapshots((decided) -> Math.min(decided - retention.entries(), this.keptFrom.get()));
+				.limitSnapshots(
+						(decided) -> holdsExpiry() ? 0 : Math.min(decided - retention.entries(), this.keptFrom.get()));
 		}
 		synchronized (this.life) {
 			this.life.replica = starting;
@@ -184,12 +197,14 @@ public final class DefaultReplicatedLog<T>
 	@Override
 	public CompletableFuture<Appended> append(T entry) {
 		Payload payload = encode(entry);
+		expiry().ifPresent((guard) -> guard.appending(1));
 		return ask(refusal(), (running) -> running.appends().append(payload));
 	}
 
 	@Override
 	public CompletableFuture<List<Appended>> appendAll(List<T> entries) {
 		List<Payload> payloads = entries.stream().map(this::encode).toList();
+		expiry().ifPresent((guard) -> guard.appending(payloads.size()));
 		return ask(refusal(), (running) -> running.appends().appendAll(payloads));
 	}
 
@@ -311,6 +326,7 @@ public final class DefaultReplicatedLog<T>
 		synchronized (this.life) {
 			LogSubscription<T> subscription = this.subscriptions.add(log, from, listener, options);
 			begin(subscription);
+			expiry().ifPresent(ExpiryGuard::warnOnce);
 			return subscription;
 		}
 	}
@@ -490,7 +506,10 @@ public final class DefaultReplicatedLog<T>
 	}
 
 	private ReplicaStoppedException notStarted() {
-		return new ReplicaStoppedException("Log %s has not been started on this node".formatted(name()));
+		String advice = this.life.abandoned ? "The node has failed to start, or was stopped before its start"
+				: "Spring Boot starts it after all beans are created, so use it in an ApplicationRunner, and not in a"
+						+ " constructor or a @PostConstruct method. Without Spring Boot, start the node first";
+		return new ReplicaStoppedException("Log %s has not been started on this node. %s".formatted(name(), advice));
 	}
 
 	public Participants participants() {
@@ -509,8 +528,12 @@ public final class DefaultReplicatedLog<T>
 		return this.participants.leads() || (other != null && other.isLeader());
 	}
 
-	/** Considers this log the leader while the same log of another server is. */
-	public void leadWith(ReplicatedLog<?> other) {
+	/**
+	 * Considers this log the leader while the same log of another server is. That server
+	 * has no listeners, so it keeps the history for those of this log.
+	 */
+	public void pairWith(DefaultReplicatedLog<?> other) {
+		other.life.expiry = this.life.expiry;
 		this.life.neighbour = other;
 	}
 

@@ -25,11 +25,14 @@ final class LogLife {
 	volatile @Nullable ReplicatedLog<?> neighbour;
 
 	/** There will be no replica. */
-	boolean abandoned;
+	volatile boolean abandoned;
 
 	volatile @Nullable RegularSnapshots snapshots;
 
 	volatile @Nullable Retention retention;
+
+	/** It is {@code null} unless the retention deletes entries. */
+	volatile @Nullable ExpiryGuard expiry;
 
 	volatile Release.Source releases = () -> Release.PREVIOUS;
 

@@ -397,7 +397,7 @@ public final class NodeRuntime implements TransportHandler {
 			events.hideElections();
 		}
 		return new Replica(config, opened, this.storage.storageId(),
-				(retention != null) ? retention.snapshots() : SnapshotSource.of(type), this.snapshots,
+				(retention != null) ? retention.snapshots(log::holdsExpiry) : SnapshotSource.of(type), this.snapshots,
 				new Outbound(type.name(), this.transport), events, new Pulse(tolerance()));
 	}
 

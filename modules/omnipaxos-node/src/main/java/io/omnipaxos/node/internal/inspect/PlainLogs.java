@@ -1,6 +1,7 @@
 package io.omnipaxos.node.internal.inspect;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -10,6 +11,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.node.internal.server.ExpiryGuard;
 
 /**
  * What projections and health have to know about a plain log, which may also be a mock.
@@ -27,6 +29,20 @@ public final class PlainLogs {
 	/** Returns whether no snapshot keeps what it drops. */
 	public static boolean expires(ReplicatedLog<?> log) {
 		return log instanceof DefaultReplicatedLog<?> own && own.expires();
+	}
+
+	/** Lets expiry wait for the listeners of an application that is starting. */
+	public static void awaitApplication(ReplicatedLog<?> log, boolean lazy) {
+		expiry(log).ifPresent((guard) -> guard.awaitApplication(lazy));
+	}
+
+	/** Returns how the retention of a log conflicts with a listener, if it does. */
+	public static Optional<String> retentionWarning(ReplicatedLog<?> log) {
+		return expiry(log).map(ExpiryGuard::warning);
+	}
+
+	private static Optional<ExpiryGuard> expiry(ReplicatedLog<?> log) {
+		return (log instanceof DefaultReplicatedLog<?> own) ? own.expiry() : Optional.empty();
 	}
 
 	/** Counts a listener as the application's own if a condition holds on its caller. */

@@ -11,6 +11,8 @@ import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
  */
 public final class TrimCheck {
 
+	private static final String ANYWAY = "To trim anyway, let the application call ReplicatedLog.trim on the leader";
+
 	private TrimCheck() {
 	}
 
@@ -29,12 +31,18 @@ public final class TrimCheck {
 			return Optional.of("A trim would delete the snapshot of %s. Give the log its snapshotter again, and use the"
 				.formatted(log.name()) + " operation 'snapshot' instead");
 		}
+		String keeping = own.followers().keepingHistory();
+		if (keeping != null) {
+			return Optional.of(("The listener %s needs the whole history of %s. Give the log a snapshotter, and use the"
+					+ " operation 'snapshot' instead. %s")
+				.formatted(keeping, log.name(), ANYWAY));
+		}
 		String replaying = own.followers().replaying();
 		if (replaying != null) {
 			return Optional.of(("The listener %s reads %s from index 0, so it would miss the trimmed entries after a"
 					+ " restart. Give the log a snapshotter, and use the operation 'snapshot' instead. If the listener"
-					+ " does not need old entries, let it follow with FollowOptions.inBackground()")
-				.formatted(replaying, log.name()));
+					+ " does not need old entries, let it follow with FollowOptions.inBackground(). %s")
+				.formatted(replaying, log.name(), ANYWAY));
 		}
 		// The log itself refuses an index that is not decided.
 		long end = Math.min(index, log.indexes().decided());
