@@ -25,6 +25,11 @@
 		</dependency>
 		<dependency>
 			<groupId>io.omnipaxos</groupId>
+			<artifactId>omnipaxos-spring-boot-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.omnipaxos</groupId>
 			<artifactId>omnipaxos-test</artifactId>
 			<scope>test</scope>
 		</dependency>

@@ -17,19 +17,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 @Tag("full")
-@SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10",
-		"spring.sql.init.schema-locations=classpath:key-value.sql" })
+@SpringBootTest(properties = { "omnipaxos.cluster.discovery=directory", "omnipaxos.storage.snapshot-every=10" })
 class CompactionTests {
 
 	private final Map<String, KeyValue> latest = new HashMap<>();
 
 	@Test
-	void theTableIsCurrentAndANewListenerGetsTheLatestValuesFromASnapshot(@Autowired ReplicatedLog<KeyValue> log,
-			@Autowired Totals totals) {
+	void aNewListenerGetsTheLatestValuesFromASnapshot(@Autowired ReplicatedLog<KeyValue> log) {
 		log.append(new KeyValue("first", 1)).join();
 		for (int value = 1; value <= 30; value++) {
 			log.append(new KeyValue("counter", value)).join();
-			assertThat(totals.total()).isEqualTo(new Totals.Total(2, 1 + value));
 		}
 		await().until(() -> log.indexes().compacted() > 0);
 

@@ -87,7 +87,15 @@ final class Instance implements AutoCloseable {
 
 	/** Returns the answer to a request, if it succeeds within some time. */
 	Optional<String> tryGet(String path, Duration patience) {
-		return send(request(path, patience))
+		return answerTo(request(path, patience));
+	}
+
+	Optional<String> tryPost(String path, Duration patience) {
+		return answerTo(request(path, patience).POST(HttpRequest.BodyPublishers.noBody()));
+	}
+
+	private static Optional<String> answerTo(HttpRequest.Builder request) {
+		return send(request)
 			.handle((response, failure) -> Optional.ofNullable(response)
 				.filter((answer) -> answer.statusCode() == 200)
 				.map(HttpResponse::body))
@@ -110,6 +118,12 @@ final class Instance implements AutoCloseable {
 
 	void signal(String name) throws IOException {
 		DatabaseServer.run(List.of("sh", "-c", "kill -%s %s".formatted(name, this.process.pid())));
+	}
+
+	/** Lets the application shut down, whereas {@link #close()} kills it. */
+	void stop() {
+		this.process.destroy();
+		assertThat(this.process.onExit()).succeedsWithin(Duration.ofMinutes(5));
 	}
 
 	@Override

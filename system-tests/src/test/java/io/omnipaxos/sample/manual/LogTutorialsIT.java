@@ -89,7 +89,7 @@ class LogTutorialsIT {
 		// Each build would run it.
 		Files.delete(directory.resolve("src/test/java/com/example/kv/StoreTests.java"));
 		try (Terminal terminal = terminal(directory)) {
-			extend(terminal, directory, "docs/log/sql.md");
+			addSql(terminal, directory);
 			assertThat(extend(terminal, directory, "docs/log/watch.md")).contains("\"value\":45")
 				.doesNotContain("\"value\":44");
 			assertThat(extend(terminal, directory, "docs/log/retention.md"))
@@ -112,6 +112,18 @@ class LogTutorialsIT {
 			assertThat(terminal.type("curl http://127.0.0.1:8083/total")).contains("\"sum\":44");
 		}
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
+	}
+
+	private static void addSql(Terminal terminal, Path directory) throws IOException {
+		String page = "docs/log/sql.md";
+		Path store = directory.resolve("src/main/java/com/example/kv/Store.java");
+		replace(directory.resolve("pom.xml"), "(?=</dependencies>)", find(page, "<dependency>.*</dependency>"));
+		replace(store, "(?=import )", find(page, "import \\S+HttpStatus;.*?\n\n"));
+		replace(store, "@PutMapping.*?\n\t}", find(page, "@PutMapping.*?\n}"));
+		extend(terminal, directory, page);
+		assertThat(terminal
+			.type("curl -X PUT -H 'Content-Type: application/json' -d 1 http://127.0.0.1:8081/kv/" + "k".repeat(101)))
+			.contains("\"status\":400");
 	}
 
 	private static String extend(Terminal terminal, Path directory, String page) throws IOException {

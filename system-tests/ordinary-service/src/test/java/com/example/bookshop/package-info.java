@@ -1,0 +1,4 @@
+@NullMarked
+package com.example.bookshop;
+
+import org.jspecify.annotations.NullMarked;

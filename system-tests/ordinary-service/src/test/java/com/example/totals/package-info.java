@@ -1,0 +1,4 @@
+@NullMarked
+package com.example.totals;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,1 @@
+ALTER TABLE customer ADD plan VARCHAR(10);

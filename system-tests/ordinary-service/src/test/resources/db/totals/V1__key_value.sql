@@ -1,0 +1,1 @@
+CREATE TABLE key_value (name VARCHAR(100) PRIMARY KEY, amount BIGINT NOT NULL);
