@@ -84,7 +84,7 @@ final class TableCopy {
 			if (!STALE.equals(this.copy.getComment()) && hasRows(sql, this.copy)) {
 				if (isOriginalLost(sql)) {
 					throw new IllegalStateException(
-							"H2 was interrupted in ALTER TABLE, and the rows of %s are only in %s. %s. If you don't need those rows, drop or rename the copy instead"
+							"H2 was interrupted in ALTER TABLE, and the rows of %s are only in %s. %s"
 								.formatted(this.originalName, this.copy.getName(), remedy()));
 				}
 				sql.execute("COMMENT ON TABLE %s IS '%s'".formatted(quoted(this.copy), STALE));
@@ -110,7 +110,8 @@ final class TableCopy {
 				+ StringUtils.quoteIdentifier(this.originalName);
 		return ("Copy the file %s.mv.db, and then run this in H2's shell: DROP TABLE IF EXISTS %s CASCADE;"
 				+ " ALTER TABLE %s RENAME TO %s; The table then has its new columns, so complete the migration,"
-				+ " and check the table's views and constraints")
+				+ " and check the table's views and constraints. If you don't need those rows, drop or rename"
+				+ " the copy instead")
 			.formatted(this.copy.getDatabase().getName(), name, quoted(this.copy), name);
 	}
 
