@@ -66,8 +66,10 @@ final class H2Commits {
 
 	/** Looks for the file, which H2 may have opened again. */
 	void findFile() {
-		this.file = this.jdbc.<@Nullable OpenFile>execute(
-				(Connection connection) -> isH2OnDisk(connection) ? EmbeddedH2.fileOf(connection) : null);
+		this.jdbc.execute((Connection connection) -> {
+			this.file = isH2OnDisk(connection) ? EmbeddedH2.fileOf(connection) : null;
+			return true;
+		});
 		this.searched = true;
 	}
 
