@@ -8,17 +8,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
-import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
-import io.omnipaxos.core.model.ClusterConfig;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.server.InstanceReport;
-import io.omnipaxos.node.internal.server.Participants;
-import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.tables.NodeTables;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +20,18 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
+import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.node.state.Replicated;
+import io.omnipaxos.node.wire.ForeignText;
 
 /**
  * {@link Endpoint @Endpoint} to show what this node knows about its logs and its peers,

@@ -101,6 +101,9 @@ public enum HealthCode {
 	/** A replicated state or a listener waits at an entry of a newer version. */
 	UPGRADE_NEEDED(Status.DOWN, "%s"),
 
+	/** Another process uses the tables that a projection names. */
+	TABLES_SHARED(Status.DOWN, "%s"),
+
 	/** The tables of a projection differ from those of a majority. */
 	TABLES_DIVERGED(Status.DOWN, "%s"),
 

@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.event;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,10 +14,13 @@ import io.omnipaxos.node.internal.inspect.LogHold;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.event.Build.Phase;
 import io.omnipaxos.spring.internal.tables.Digests;
+import io.omnipaxos.spring.internal.tables.TableSchema;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Knows the {@link Build} of a projection's named tables, and leads them to the next one.
@@ -40,6 +44,8 @@ final class Builds {
 
 	private final String key;
 
+	private final Claim claim;
+
 	private volatile Build current;
 
 	/** Why a rebuild is due that has not touched the tables yet. */
@@ -59,6 +65,7 @@ final class Builds {
 		this.settings = settings;
 		this.positions = positions;
 		this.key = positions.own("build").key();
+		this.claim = new Claim(settings.name(), positions);
 		boolean empty = positions.read(owner).isNew();
 		Position row = positions.row(this.key);
 		if (row.isNew() || empty) {
@@ -81,6 +88,15 @@ final class Builds {
 
 	Build current() {
 		return this.current;
+	}
+
+	Claim claim() {
+		return this.claim;
+	}
+
+	boolean hasRows() {
+		return new TableSchema(new JdbcTemplate(this.positions.dataSource()), List.of(this.settings.tables()))
+			.hasRows();
 	}
 
 	int generation() {
@@ -153,10 +169,10 @@ final class Builds {
 		}
 		catch (IllegalArgumentException | IllegalStateException | CompletionException | StorageException ex) {
 			source.projector().progress().checkRunning();
-			String way = (this.current.version() == this.settings.version()) ? ""
-					: ". To continue with these rows, deploy version " + this.current.version();
-			throw new PositionUnavailableException("The rows stay, because the source of a rebuild is incomplete: %s%s"
-				.formatted(ex.getMessage(), way), ex);
+			String way = (this.current.version() == this.settings.version()) ? "See docs/log/equal-tables.md"
+					: "To continue with them, deploy version " + this.current.version();
+			throw new PositionUnavailableException("The rows stay. %s. A rebuild has no complete source".formatted(way),
+					ex);
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthCode;
@@ -86,6 +87,9 @@ final class NamedTables implements ComparedProjection {
 		if (this.running.isStopped() || !log().status().connectivity().leader()) {
 			return "it starts, stops, or has no leader";
 		}
+		if (this.builds.claim().reason() != null) {
+			return "it shares its database with another process";
+		}
 		if (this.draining || this.builds.isRebuilding()) {
 			return "it is building the tables of %s again".formatted(name());
 		}
@@ -96,6 +100,7 @@ final class NamedTables implements ComparedProjection {
 
 	@Override
 	public String schema() {
+		this.builds.claim().check();
 		this.compared = this.builds.generation();
 		return "%s %s %s".formatted(name(), this.settings.version(), this.reader.schema());
 	}
@@ -132,7 +137,7 @@ final class NamedTables implements ComparedProjection {
 			this.findings = now;
 			if (!differences.isEmpty()
 					&& (verdict != before.verdict() || !now.own().equals(before.own()) || before.text().isEmpty())) {
-				logger.warn("{}. {}", now.text(), (verdict == Verdict.OUTVOTED) ? remedy() : verdict.advice());
+				logger.warn("{}. {}", now.text(), advice(verdict));
 			}
 			return verdict.applyTo(build);
 		});
@@ -143,8 +148,34 @@ final class NamedTables implements ComparedProjection {
 		return this.findings.own().contains(table);
 	}
 
-	/** Returns why the tables must not answer queries, or {@code null}. */
-	@Nullable HealthReason refusal() {
+	/** Waits for the projection, and fails if its tables must not answer queries. */
+	void catchUp(Duration timeout) {
+		ConsistentReads reads = this.running.reads();
+		SubscriptionEndedException failure = null;
+		try {
+			reads.catchUp(timeout);
+			this.builds.claim().check();
+		}
+		catch (PositionUnavailableException ex) {
+			throw reads.notCurrent(String.valueOf(ex.getMessage()));
+		}
+		catch (SubscriptionEndedException ex) {
+			failure = ex;
+		}
+		HealthReason refusal = refusal();
+		if (refusal != null) {
+			throw reads.notCurrent(refusal.text());
+		}
+		if (failure != null) {
+			throw failure;
+		}
+	}
+
+	private @Nullable HealthReason refusal() {
+		HealthReason shared = this.builds.claim().reason();
+		if (shared != null) {
+			return shared;
+		}
 		if (this.draining || !this.builds.isBuiltAt(this.running.subscription().position())) {
 			SubscriptionStatus status = this.running.subscription().status();
 			String cause = this.builds.cause();
@@ -160,7 +191,14 @@ final class NamedTables implements ComparedProjection {
 		return new HealthReason(HealthCode.TABLES_DIVERGED,
 				"%s. %s".formatted(text.isEmpty()
 						? "The tables of the projection %s differed before this node restarted".formatted(name())
-						: text, remedy()));
+						: text, advice(Verdict.OUTVOTED)));
+	}
+
+	private String advice(Verdict verdict) {
+		String advice = (verdict == Verdict.OUTVOTED) ? remedy() : verdict.advice();
+		return (verdict == Verdict.CONFIRMED || this.running.source().isComplete()) ? advice : advice
+				+ ". Save the rows before a rebuild or a new version: the first events are gone, so this node may"
+				+ " have the last copy of rows that a snapshot or @StartOver lacks";
 	}
 
 	private String remedy() {
@@ -185,7 +223,7 @@ final class NamedTables implements ComparedProjection {
 		}
 		Findings found = this.findings;
 		if (!found.text().isEmpty()) {
-			return new HealthReason(HealthCode.TABLES_DIFFER, found.text() + ". " + found.verdict().advice());
+			return new HealthReason(HealthCode.TABLES_DIFFER, found.text() + ". " + advice(found.verdict()));
 		}
 		String failure = this.reader.failure();
 		return (failure != null)
@@ -198,6 +236,9 @@ final class NamedTables implements ComparedProjection {
 		CompletableFuture<Void> end = this.rebuilt.copy();
 		if (this.builds.isRebuilding()) {
 			return end;
+		}
+		if (this.running.subscription().status().condition() == Condition.PAUSED) {
+			throw new IllegalStateException("The projection %s is paused. Send 'resume' first".formatted(name()));
 		}
 		try {
 			if (this.running.source().catchUp() == 0) {

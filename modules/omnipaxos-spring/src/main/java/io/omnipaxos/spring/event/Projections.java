@@ -18,7 +18,6 @@ import io.omnipaxos.node.NoQuorumException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionEndedException;
-import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.AnnotatedMethod;
 import io.omnipaxos.spring.internal.BeanClasses;
@@ -223,12 +222,12 @@ public final class Projections implements SmartLifecycle {
 			throw new IllegalArgumentException("There is no projection '%s' among %s".formatted(projection,
 					new TreeSet<>(this.projections.keySet())));
 		}
-		ConsistentReads reads = found.reads();
-		reads.catchUp(timeout);
 		NamedTables compared = this.named.get(projection);
-		HealthReason refusal = (compared != null) ? compared.refusal() : null;
-		if (refusal != null) {
-			throw reads.notCurrent(refusal.text());
+		if (compared != null) {
+			compared.catchUp(timeout);
+		}
+		else {
+			found.reads().catchUp(timeout);
 		}
 	}
 

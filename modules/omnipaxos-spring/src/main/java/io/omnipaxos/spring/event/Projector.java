@@ -164,11 +164,15 @@ final class Projector {
 	}
 
 	private Position begin() {
+		if (this.builds != null) {
+			this.builds.claim().check();
+		}
 		Position found = this.positions.read(this.owner);
 		this.checkpoint = OptionalLong.of(found.index());
 		String due = (this.builds != null) ? this.builds.cause() : null;
 		if (due == null && takesAllKept(found)) {
-			return this.source.isComplete() ? found : startOver(found, needsAll(found) ? MISSED : null);
+			return this.source.isComplete() ? beginAtFirstEntry(found)
+					: startOver(found, needsAll(found) ? MISSED : null);
 		}
 		if (this.check != null) {
 			this.check.refuseIfForeign(found);
@@ -181,6 +185,14 @@ final class Projector {
 		}
 		String obstacle = (due != null) ? due : obstacleTo(found);
 		return (obstacle == null) ? found : startOver(found, obstacle);
+	}
+
+	/** The method that empties the tables may add first rows, as it does in a rebuild. */
+	private Position beginAtFirstEntry(Position found) {
+		if (this.builds == null || !this.methods.canEmpty() || this.builds.hasRows()) {
+			return found;
+		}
+		return startOver(found, new StateCopy<>(0, EventMethods.NOTHING), null);
 	}
 
 	/**
@@ -273,6 +285,10 @@ final class Projector {
 					this.settings.name(), found.isNew() ? Long.valueOf(0) : found.next(), obstacle,
 					adviceWithoutCopy(found, obstacle)), null);
 		}
+		return startOver(found, copy, obstacle);
+	}
+
+	private Position startOver(Position found, StateCopy<?> copy, @Nullable String obstacle) {
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
 		// Without retention, the storage may have no room for the entries of a slow fill.

@@ -19,9 +19,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * called.
  * <p>
  * A projection of a log that names its {@link Projection#tables() tables} may have such a
- * method without a parameter, instead or as well. That method only deletes the rows, and
- * all entries follow. Without it, a rebuild from all entries begins with the snapshot of
- * no entries.
+ * method without a parameter, instead or as well. That method deletes the rows, and all
+ * entries follow. It is also called for a new projection whose tables are empty. Without
+ * it, a rebuild from all entries begins with the snapshot of no entries.
  * <p>
  * Where {@code TRUNCATE} commits, as in H2, MariaDB, MySQL and Oracle, starting over
  * needs a second connection.

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
@@ -48,6 +49,17 @@ final class TablesCheck {
 		}
 		TableSchema schema = new TableSchema(new JdbcTemplate(positions.dataSource()), List.of(settings.tables()));
 		schema.check(name);
+		warn(name, schema, methods);
+	}
+
+	private static void warn(String name, TableSchema schema, EventMethods methods) {
+		Set<String> dependants = schema.dependants();
+		if (!dependants.isEmpty()) {
+			logger
+				.warn("The tables {} refer to those of the projection {}, so a rebuild may fail, or delete their rows."
+						+ " If the projection writes them, add them to its 'tables'. Otherwise, drop the foreign keys",
+						dependants, name);
+		}
 		List<String> varying = schema.varyingValues();
 		if (!varying.isEmpty()) {
 			logger.warn(

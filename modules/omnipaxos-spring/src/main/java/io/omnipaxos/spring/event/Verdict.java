@@ -23,11 +23,11 @@ enum Verdict {
 			+ " migrations that change rows, and then raise the version of the projection"),
 
 	SURVIVED_REBUILD("A rebuild has not removed the difference, so this node keeps serving. The projection is not"
-			+ " deterministic, or the others have rows that are not from the log. Correct that, and raise its version"),
+			+ " deterministic, or the others have rows that its source lacks. Correct that, and raise its version"),
 
 	OUTVOTED_BY_SNAPSHOTS(
-			"This node keeps serving, because the others may have filled their tables from a later snapshot."
-					+ " If the snapshotter or @StartOver loses rows, this is their last copy, so save it before a rebuild"),
+			"This node keeps serving, because the others may have filled their tables from a later snapshot,"
+					+ " which may lack rows"),
 
 	OUTVOTED("");
 
@@ -38,6 +38,9 @@ enum Verdict {
 	}
 
 	static Verdict of(Comparison comparison, String projection, long self, Build build) {
+		if (comparison.nodes().size() < 2) {
+			return UNDECIDED;
+		}
 		List<Difference> differences = comparison.differencesOf(projection);
 		if (differences.isEmpty() && comparison.absent().isEmpty()) {
 			return UNANIMOUS;

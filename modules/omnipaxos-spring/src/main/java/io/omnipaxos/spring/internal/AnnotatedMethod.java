@@ -75,8 +75,8 @@ public record AnnotatedMethod(String bean, Class<?> type, Method method) {
 	}
 
 	/**
-	 * Calls a method with one parameter, and throws its exception. A checked exception is
-	 * wrapped, and named in the message.
+	 * Calls a method, and throws its exception. A checked exception is wrapped, and named
+	 * in the message.
 	 */
 	public static @Nullable Object call(Method method, Object bean, Object... arguments) {
 		try {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
@@ -42,6 +43,34 @@ class RebuildTests {
 			cluster.jdbc(1).update("INSERT INTO stock VALUES ('by hand', 1)");
 			assertThat(sumAfterDeploying(cluster, Dozens.class)).isEqualTo(25);
 			assertThat(sumAfterDeploying(cluster, Stock.class)).isEqualTo(2);
+		}
+	}
+
+	@Test
+	void theFirstBuildHasTheRowsWithWhichARebuildBegins() {
+		try (TableCluster cluster = new TableCluster(1, Seeded.class)) {
+			cluster.order("book");
+			assertThat(cluster.sum(1)).isEqualTo(101);
+		}
+	}
+
+	@Test
+	void aNewProjectionKeepsTheRowsThatItFinds() {
+		try (TableCluster cluster = new TableCluster(1, Seeded.class)) {
+			cluster.jdbc(1).update("INSERT INTO stock VALUES ('by hand', 1)");
+			cluster.order("book");
+			assertThat(cluster.sum(1)).isEqualTo(2);
+		}
+	}
+
+	@Test
+	void aNodeGivesUpTablesThatAnotherProcessHasClaimed() {
+		try (TableCluster cluster = new TableCluster(1, Stock.class)) {
+			cluster.order("book");
+			new ProjectingApplication(new MemoryStorageFactory(), cluster.jdbc(1).getDataSource(), Stock.class).close();
+			await().untilAsserted(
+					() -> assertThatThrownBy(() -> cluster.catchUp(1)).hasMessageContaining("its own database"));
+			assertThat(cluster.health(1)).startsWith("tables-shared");
 		}
 	}
 
@@ -133,6 +162,16 @@ class RebuildTests {
 		cluster.deploy(1, projection);
 		cluster.awaitServing(1);
 		return cluster.sum(1);
+	}
+
+	static class Seeded extends Stock {
+
+		@Override
+		void empty() {
+			super.empty();
+			jdbc().update("INSERT INTO stock VALUES ('first', 100)");
+		}
+
 	}
 
 	static class RefusingPens extends Dozens {

@@ -13,6 +13,7 @@ import io.omnipaxos.spring.event.TableCluster.Stock;
 import io.omnipaxos.spring.event.TableCluster.Tickets;
 import io.omnipaxos.spring.event.TableCluster.Unnamed;
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -118,6 +119,7 @@ class TableComparisonTests {
 				cluster.at(pid).orders().snapshot(2, true).join();
 				cluster.rebuild(pid);
 			}
+			cluster.at(3).orders().snapshot(2, true).join();
 			cluster.compare();
 			assertThat(cluster.health(3)).startsWith("tables-differ: ").contains("last copy");
 			cluster.catchUp(3);
@@ -150,6 +152,19 @@ class TableComparisonTests {
 			cluster.jdbc(3).execute("DROP TABLE stock");
 			awaitLeftOut(cluster, "can't be read");
 			assertThat(cluster.health(3)).startsWith("tables-unreadable");
+		}
+	}
+
+	@Test
+	void twoCoordinatorsFinishNextToASilentNode() {
+		try (TableCluster cluster = new TableCluster(3, Stock.class)) {
+			cluster.order("book");
+			cluster.deploy(3, Unnamed.class);
+			cluster.order("pen");
+			assertThat(List.of(cluster.tables(1).compare(), cluster.tables(2).compare()))
+				.allSatisfy((result) -> assertThat(result).succeedsWithin(Patience.LIMIT)
+					.asString()
+					.contains("equal on nodes 1, 2"));
 		}
 	}
 

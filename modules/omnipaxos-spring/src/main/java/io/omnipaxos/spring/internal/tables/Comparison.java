@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param nodes nodes whose tables were read
  * @param absent why the others were left out, by node
  * @param majority nodes that agree on all tables of all projections, if they include a
- * majority of the voters. Otherwise, it is empty
+ * majority of the voters, and at least two. Otherwise, it is empty
  * @param snapshots the oldest {@linkplain Digests#snapshot() snapshot} in that majority,
  * by projection
  * @param differences the tables that are not equal on all nodes
@@ -61,9 +61,14 @@ public record Comparison(Set<Long> nodes, Map<Long, String> absent, Set<Long> ma
 		digests.forEach((node, all) -> groups.computeIfAbsent(part.apply(all), (key) -> new TreeSet<>()).add(node));
 		return groups.values()
 			.stream()
-			.filter((group) -> group.stream().filter(voters::contains).count() > voters.size() / 2)
+			.filter((group) -> group.stream().filter(voters::contains).count() > Math.max(voters.size() / 2, 1))
 			.findFirst()
 			.orElse(Set.of());
+	}
+
+	/** Returns whether no node is left out, and none differs. */
+	boolean isSettled() {
+		return this.absent.isEmpty() && this.differences.isEmpty();
 	}
 
 	public List<Difference> differencesOf(String projection) {

@@ -54,7 +54,7 @@ final class Coordinator {
 
 	private Duration pause = Duration.ZERO;
 
-	/** The pause after the next round that leaves out a node. */
+	/** The pause after the next round that is not settled. */
 	private Duration retry;
 
 	Coordinator(OmniPaxosNode node, List<ComparedProjection> projections, Duration interval) {
@@ -120,8 +120,11 @@ final class Coordinator {
 		Comparison result = new Round(self(), voters, this::ask)
 			.run(this.projections.stream().map(ComparedProjection::name).toList());
 		if (result != null) {
-			if (!result.absent().isEmpty() && !this.stopped) {
+			// The caller of a long comparison may have left.
+			if ((!result.absent().isEmpty() || !waiting.isEmpty()) && !this.stopped) {
 				logger.info("{}", LogLines.escape(describe(result)));
+			}
+			if (!result.isSettled()) {
 				retryLater();
 			}
 			this.requests.removeAll(waiting);
@@ -145,6 +148,8 @@ final class Coordinator {
 	private void accept(Comparison result) {
 		if (result.absent().isEmpty()) {
 			this.comparedAt = System.nanoTime();
+		}
+		if (result.isSettled()) {
 			pause(this.pauses.longest(), this.pauses.first());
 		}
 		this.projections.forEach((projection) -> projection.accept(result, self()));

@@ -53,11 +53,12 @@ final class Participant {
 	synchronized CompletableFuture<Reply> answer(Request request) {
 		Session current = this.session;
 		if (current != null && current.isAlive()) {
-			if (current.round == request.round()) {
-				return current.take(request);
-			}
+			boolean same = current.round == request.round();
 			if (request.step() == Request.Step.JOIN) {
-				return CompletableFuture.completedFuture(Reply.BUSY);
+				return CompletableFuture.completedFuture(same ? Reply.TWICE : Reply.BUSY);
+			}
+			if (same) {
+				return current.take(request);
 			}
 		}
 		Optional<String> refusal = (request.step() == Request.Step.JOIN) ? obstacle()

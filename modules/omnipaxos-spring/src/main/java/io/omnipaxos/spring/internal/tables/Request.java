@@ -33,6 +33,12 @@ record Request(Step step, long round, String projection, long index, @Nullable C
 
 		static final Reply BUSY = new Reply(null, true, 0, null);
 
+		/**
+		 * The process has joined already. In the mode {@code directory}, one process has
+		 * two nodes.
+		 */
+		static final Reply TWICE = refusing("it is the same process");
+
 		static Reply of(long number) {
 			return new Reply(null, false, number, null);
 		}

@@ -3,6 +3,7 @@ package io.omnipaxos.spring.internal.tables;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,43 +30,54 @@ final class Round {
 	/** Shorter than a projection waits. */
 	private static final Duration PATIENCE_WHILE_HELD = Duration.ofMillis(500);
 
+	private static final Reply SILENCE = Reply
+		.refusing("it has not answered. It may be down, or its release may name no tables");
+
 	private final long id = ThreadLocalRandom.current().nextLong();
 
 	private final Set<Long> voters;
 
 	private final Network network;
 
-	/** The nodes that still take part, with their digests by projection. */
-	private final Map<Long, Map<String, Digests>> present = new TreeMap<>();
+	/**
+	 * The nodes that still take part, this one first, with their digests by projection.
+	 */
+	private final Map<Long, Map<String, Digests>> present = new LinkedHashMap<>();
 
 	private final Map<Long, String> absent = new TreeMap<>();
 
 	Round(long self, Set<Long> voters, Network network) {
 		this.voters = voters;
 		this.network = network;
-		Stream.concat(voters.stream(), Stream.of(self)).forEach((node) -> this.present.put(node, new TreeMap<>()));
+		Stream.concat(Stream.of(self), voters.stream()).forEach((node) -> this.present.put(node, new TreeMap<>()));
 	}
 
 	/** Returns the result, or {@code null} if a node is in another round. */
 	@Nullable Comparison run(List<String> projections) {
-		Comparison result = null;
-		try {
-			if (join()) {
-				projections.forEach(this::digest);
-				result = Comparison.of(this.voters, this.present, this.absent);
-			}
-			return result;
+		if (!join()) {
+			send(new Request(Step.END, this.id, "", 0, null), PATIENCE);
+			return null;
 		}
-		finally {
-			ask(new Request(Step.END, this.id, "", 0, result), PATIENCE);
-		}
+		projections.forEach(this::digest);
+		Comparison result = Comparison.of(this.voters, this.present, this.absent);
+		ask(new Request(Step.END, this.id, "", 0, result), PATIENCE);
+		return result;
 	}
 
 	private boolean join() {
-		Map<Long, Reply> replies = ask(new Request(Step.JOIN, this.id, "", 0, null), PATIENCE);
-		if (replies.values().stream().anyMatch(Reply::busy)) {
+		Map<Long, CompletableFuture<Reply>> asked = send(new Request(Step.JOIN, this.id, "", 0, null), PATIENCE);
+		// Two coordinators that both waited for a silent node would collide again and
+		// again.
+		CompletableFuture<Void> busy = new CompletableFuture<>();
+		CompletableFuture<?>[] answers = asked.values()
+			.stream()
+			.map((answer) -> answer.thenApply((reply) -> reply.busy() && busy.complete(null)))
+			.toArray(CompletableFuture<?>[]::new);
+		CompletableFuture.anyOf(busy, CompletableFuture.allOf(answers)).join();
+		if (busy.isDone()) {
 			return false;
 		}
+		Map<Long, Reply> replies = await(asked);
 		// The most common schema lets a majority compare, even if the coordinator has
 		// another.
 		List<Long> schemas = replies.values().stream().map(Reply::number).toList();
@@ -98,20 +110,28 @@ final class Round {
 			.put(projection, Objects.requireNonNull(reply.digests())));
 	}
 
-	/**
-	 * Asks all nodes at once, and returns the replies of those that stay in the round.
-	 */
 	private Map<Long, Reply> ask(Request request, Duration patience) {
+		return await(send(request, patience));
+	}
+
+	private Map<Long, CompletableFuture<Reply>> send(Request request, Duration patience) {
 		Map<Long, CompletableFuture<Reply>> asked = new TreeMap<>();
-		this.present.keySet().forEach((node) -> asked.put(node, this.network.ask(node, request, patience)));
+		this.present.keySet()
+			.forEach((node) -> asked.put(node,
+					this.network.ask(node, request, patience).exceptionally((failure) -> SILENCE)));
+		return asked;
+	}
+
+	/** Returns the replies of the nodes that stay in the round. */
+	private Map<Long, Reply> await(Map<Long, CompletableFuture<Reply>> asked) {
 		Map<Long, Reply> replies = new TreeMap<>();
 		asked.forEach((node, answer) -> {
-			Reply reply = answer
-				.exceptionally((failure) -> Reply
-					.refusing("it has not answered. It may be down, or its release may name no tables"))
-				.join();
+			Reply reply = answer.join();
 			String refusal = reply.refusal();
-			if (refusal != null) {
+			if (reply.equals(Reply.TWICE)) {
+				this.present.remove(node);
+			}
+			else if (refusal != null) {
 				dismiss(node, refusal);
 			}
 			else {

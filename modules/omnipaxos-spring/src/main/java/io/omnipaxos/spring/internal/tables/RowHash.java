@@ -14,6 +14,7 @@ import java.security.NoSuchAlgorithmException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.sql.Blob;
 import java.time.OffsetDateTime;
 import java.util.List;
 
@@ -47,12 +48,12 @@ final class RowHash {
 
 	private static byte @Nullable [] valueOf(ResultSet row, Column column) throws SQLException {
 		int number = column.number();
-		// PostgreSQL reports this type as one without a zone.
-		int type = column.typeName().equals("timestamptz") ? Types.TIMESTAMP_WITH_TIMEZONE : column.type();
+		// PostgreSQL keeps a large object under a number, which differs between nodes.
+		int type = column.typeName().equals("oid") ? Types.BLOB : column.type();
 		try {
 			return switch (type) {
 				case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.JAVA_OBJECT -> row.getBytes(number);
-				case Types.BLOB -> hashOf(row.getBinaryStream(number));
+				case Types.BLOB -> hashOf(row.getBlob(number));
 				case Types.CLOB, Types.NCLOB -> hashOf(row.getCharacterStream(number));
 				case Types.TIMESTAMP_WITH_TIMEZONE -> instantOf(row.getObject(number, OffsetDateTime.class));
 				default -> bytesOf(row.getString(number));
@@ -71,11 +72,11 @@ final class RowHash {
 		return (text != null) ? text.getBytes(StandardCharsets.UTF_8) : null;
 	}
 
-	private static byte @Nullable [] hashOf(@Nullable InputStream bytes) throws IOException {
-		if (bytes == null) {
+	private static byte @Nullable [] hashOf(@Nullable Blob blob) throws IOException, SQLException {
+		if (blob == null) {
 			return null;
 		}
-		try (bytes; DigestOutputStream sink = sink()) {
+		try (InputStream bytes = blob.getBinaryStream(); DigestOutputStream sink = sink()) {
 			bytes.transferTo(sink);
 			return sink.getMessageDigest().digest();
 		}

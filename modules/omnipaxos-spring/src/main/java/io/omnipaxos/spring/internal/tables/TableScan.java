@@ -46,7 +46,7 @@ public record TableScan(DataSource dataSource, List<String> tables) {
 		Map<String, Long> digests = new TreeMap<>();
 		transaction.executeWithoutResult((status) -> {
 			// H2 takes the snapshot of each table at its first use.
-			this.tables.forEach((table) -> jdbc.execute("SELECT 1 FROM %s LIMIT 1".formatted(table)));
+			this.tables.forEach((table) -> TableSchema.hasRows(jdbc, table));
 			pinned.run();
 			for (String table : this.tables) {
 				StatementCallback<Long> scan = (statement) -> digest(statement, table, wanted);
@@ -61,6 +61,9 @@ public record TableScan(DataSource dataSource, List<String> tables) {
 		RowHash hash = new RowHash(Column.of(connection, table));
 		if (DatabaseKind.of(connection) == DatabaseKind.H2) {
 			return digestInPages(connection, table, hash, wanted);
+		}
+		if (DatabaseKind.of(connection) == DatabaseKind.POSTGRESQL) {
+			statement.execute("SET LOCAL TIME ZONE 'UTC'");
 		}
 		// Only this size lets that driver stream.
 		if (connection.getMetaData().getDriverName().startsWith("MySQL")) {
@@ -78,7 +81,8 @@ public record TableScan(DataSource dataSource, List<String> tables) {
 	/** H2 would copy a whole result to the heap, or to a file. */
 	private static long digestInPages(Connection connection, String table, RowHash hash, BooleanSupplier wanted)
 			throws SQLException {
-		String query = "SELECT *, _ROWID_ FROM %s WHERE _ROWID_ >= ? ORDER BY _ROWID_ LIMIT %s".formatted(table, PAGE);
+		String query = "SELECT *, _ROWID_ FROM %s WHERE _ROWID_ >= ? ORDER BY _ROWID_ FETCH FIRST %s ROWS ONLY"
+			.formatted(table, PAGE);
 		long sum = 0;
 		try (PreparedStatement page = connection.prepareStatement(query)) {
 			int rowId = page.getMetaData().getColumnCount();

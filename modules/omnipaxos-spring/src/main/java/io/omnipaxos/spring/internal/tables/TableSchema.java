@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.support.internal.shared.DatabaseKind;
@@ -19,6 +20,7 @@ import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.StatementCallback;
 
 /**
  * What the catalogue of a database says about the tables of a projection.
@@ -41,11 +43,9 @@ public record TableSchema(JdbcTemplate jdbc, List<String> tables) {
 				+ "|(now|nextval|cur(date|time)|\\w*(rand|uuid|_timestamp)\\w*)\\()");
 
 	/** The query for the last migration, by the table of Flyway or Liquibase. */
-	private static final Map<String, String> MIGRATIONS = Map
-		.of("flyway_schema_history",
-				"SELECT \"version\" FROM \"%s\" WHERE \"version\" IS NOT NULL"
-						+ " ORDER BY \"installed_rank\" DESC LIMIT 1",
-				"databasechangelog", "SELECT COUNT(*) FROM \"%s\"");
+	private static final Map<String, String> MIGRATIONS = Map.of("flyway_schema_history",
+			"SELECT \"version\" FROM \"%s\" WHERE \"version\" IS NOT NULL" + " ORDER BY \"installed_rank\" DESC",
+			"databasechangelog", "SELECT COUNT(*) FROM \"%s\"");
 
 	/**
 	 * Checks that the tables can be compared.
@@ -105,6 +105,39 @@ public record TableSchema(JdbcTemplate jdbc, List<String> tables) {
 			}
 		}
 		return found;
+	}
+
+	/** Returns whether any of the tables has a row. */
+	public boolean hasRows() {
+		return this.tables.stream().anyMatch((table) -> hasRows(this.jdbc, table));
+	}
+
+	static boolean hasRows(JdbcTemplate jdbc, String table) {
+		StatementCallback<Boolean> first = (statement) -> {
+			statement.setMaxRows(1);
+			try (ResultSet rows = statement.executeQuery("SELECT 1 FROM " + table)) {
+				return rows.next();
+			}
+		};
+		return Boolean.TRUE.equals(jdbc.execute(first));
+	}
+
+	/** Returns the other tables that have a foreign key to one of these. */
+	public Set<String> dependants() {
+		List<String> own = this.tables.stream().map((table) -> columnsOf(table).get(0).table()).toList();
+		return ask((connection) -> {
+			Set<String> found = new TreeSet<>();
+			for (String table : own) {
+				try (ResultSet keys = connection.getMetaData()
+					.getExportedKeys(connection.getCatalog(), connection.getSchema(), table)) {
+					while (keys.next()) {
+						found.add(keys.getString("FKTABLE_NAME"));
+					}
+				}
+			}
+			own.forEach(found::remove);
+			return found;
+		});
 	}
 
 	/** Describes what may give the nodes different values. */

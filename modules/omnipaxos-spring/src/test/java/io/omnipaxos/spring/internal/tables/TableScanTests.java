@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.omnipaxos.spring.Servers;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -72,6 +74,8 @@ class TableScanTests {
 		JdbcTemplate jdbc = server.newDatabase();
 		TableSchema schema = new TableSchema(jdbc, List.of("item", "tally"));
 		schema.check("shop");
+		jdbc.execute("CREATE TABLE part (tally INT, FOREIGN KEY (tally) REFERENCES tally (id))");
+		assertThat(schema.dependants()).singleElement().asString().isEqualToIgnoringCase("part");
 		assertThat(schema.varyingValues()).map((text) -> text.toLowerCase(Locale.ROOT))
 			.containsExactly("the identity column tally.id", "the default of tally.luck", "the default of tally.made");
 		if (server != Server.MYSQL) {
@@ -85,6 +89,26 @@ class TableScanTests {
 		String before = schema.describe();
 		jdbc.execute("INSERT INTO `flyway_schema_history` VALUES (1, '1.1')".replace('`', quote));
 		assertThat(schema.describe()).isNotEqualTo(before);
+	}
+
+	@Test
+	void aLargeObjectOfPostgreSqlCountsByItsContent() {
+		List<Map<String, Long>> digests = Stream.of("one", "one", "two").map((content) -> {
+			JdbcTemplate jdbc = Server.POSTGRESQL.newDatabase();
+			jdbc.execute("ALTER TABLE item ADD manual OID");
+			jdbc.execute("INSERT INTO item (manual) VALUES (lo_from_bytea(0, '%s'))".formatted(content));
+			return digests(jdbc);
+		}).toList();
+		assertThat(digests.get(0)).isEqualTo(digests.get(1)).isNotEqualTo(digests.get(2));
+	}
+
+	@Test
+	void h2IsScannedInAModeWithoutLimit() {
+		JdbcTemplate jdbc = Server.H2.newDatabase();
+		jdbc.update(INSERT, 1, "a", "b", new byte[1]);
+		Map<String, Long> regular = digests(jdbc);
+		jdbc.execute("SET MODE Oracle");
+		assertThat(digests(jdbc)).isEqualTo(regular);
 	}
 
 	/** The statements commit on another connection, once the tables are pinned. */
