@@ -59,7 +59,8 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring", List.of("core", "support", "node", "work", "spring")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("core", "support", "storage", "node", "http", "work", "spring", "autoconfigure")), //
-			Map.entry("omnipaxos-spring-boot-test", List.of("core", "support", "node", "spring", "autoconfigure", "boot.test")), //
+			Map.entry("omnipaxos-spring-boot-test",
+					List.of("core", "support", "node", "spring", "autoconfigure", "boot.test")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("core", "support", "node", "spring", "autoconfigure", "cache")), //
 			Map.entry("omnipaxos-spring-boot-starter-messaging",

@@ -1,6 +1,8 @@
 package io.omnipaxos.spring.event;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -117,7 +119,9 @@ final class PositionTable {
 		if (this.prepared) {
 			return;
 		}
-		this.transactions.run((status) -> keepTransactionsWhole());
+		if (this.transactions.run((status) -> keepTransactionsWhole()) == DatabaseKind.H2) {
+			this.jdbc.execute(PositionTable::checkTableCopies);
+		}
 		Tables tables = new Tables(this.transactions);
 		try {
 			tables.require("projections",
@@ -128,6 +132,19 @@ final class PositionTable {
 		}
 		addColumns(tables);
 		this.prepared = true;
+	}
+
+	/**
+	 * The application's own code may have altered a table, without a tool for migrations.
+	 */
+	private static boolean checkTableCopies(Connection connection) throws SQLException {
+		try {
+			EmbeddedH2.checkTableCopies(connection);
+			return true;
+		}
+		catch (IllegalStateException ex) {
+			throw new PositionUnavailableException("The tables don't match the position", ex);
+		}
 	}
 
 	/** Earlier releases created the table without these columns, and still write rows. */

@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.event;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -15,8 +16,6 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
-import io.omnipaxos.spring.event.JpaProjectionTests.Factory;
-import io.omnipaxos.spring.event.JpaProjectionTests.Manager;
 import io.omnipaxos.spring.event.JpaProjectionTests.Ticket;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.test.internal.Patience;
@@ -24,14 +23,17 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-/** A projection that gets many entries at once. */
+/** A projection that starts on a log with entries. */
 class BacklogTests {
 
 	private final MemoryStorageFactory storage = new MemoryStorageFactory("data", 0);
@@ -44,7 +46,7 @@ class BacklogTests {
 	@Tag("full")
 	void anEntrySeesNoStaleEntityOfThePreviousOne() {
 		append(10, 0, 10);
-		try (ProjectingApplication application = start(Factory.class, Manager.class, Shelves.class)) {
+		try (ProjectingApplication application = start(JpaProjectionTests.Factory.class, JpaProjectionTests.Manager.class, Shelves.class)) {
 			application.bean(Projections.class).catchUp("backlog", Patience.LIMIT);
 			assertThat(this.jdbc.queryForList("SELECT customer FROM ticket", String.class)).containsExactly("10");
 		}
@@ -94,6 +96,25 @@ class BacklogTests {
 		assertThat(slow.thread.get().isAlive()).isFalse();
 		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_projection")).isEmpty();
 		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_skipped_event")).isEmpty();
+	}
+
+	@Test
+	@Tag("full")
+	void aTableWhoseRowsAreOnlyInACopyAnswersNoQuery(@TempDir Path directory) {
+		DataSource file = new DriverManagerDataSource(
+				"jdbc:h2:%s;DB_CLOSE_DELAY=-1".formatted(directory.resolve("own")));
+		JdbcTemplate tables = new JdbcTemplate(file);
+		append(1);
+		try (ProjectingApplication application = new ProjectingApplication(this.storage, file, TwoMethods.class)) {
+			application.bean(Projections.class).catchUp("backlog", Patience.LIMIT);
+		}
+		tables.execute("CREATE TABLE stock_COPY_3_0 AS SELECT 1 a, 2 b; CREATE TABLE stock (a INT)");
+		try (ProjectingApplication application = new ProjectingApplication(this.storage, file, TwoMethods.class)) {
+			await().untilAsserted(() -> assertThatThrownBy(
+					() -> application.bean(Projections.class).catchUp("backlog", Duration.ofMillis(200)))
+				.hasMessageContaining("only in STOCK_COPY_3_0"));
+		}
+		tables.execute("SHUTDOWN");
 	}
 
 	private void append(int... counts) {

@@ -119,8 +119,17 @@ public final class DefaultReplicatedLog<T>
 		this.life.expiry = (this.type.snapshots() == null) ? new ExpiryGuard(retention, this.subscriptions) : null;
 	}
 
-	/** Returns the guard of a log whose retention deletes entries. */
-	public Optional<ExpiryGuard> expiry() {
+	/** Lets expiry wait for the listeners of an application that is starting. */
+	public void awaitApplication(boolean lazy) {
+		expiry().ifPresent((guard) -> guard.awaitApplication(lazy));
+	}
+
+	/** Returns how the retention conflicts with a listener, if it does. */
+	public Optional<String> retentionWarning() {
+		return expiry().map(ExpiryGuard::warning);
+	}
+
+	private Optional<ExpiryGuard> expiry() {
 		return Optional.ofNullable(this.life.expiry);
 	}
 

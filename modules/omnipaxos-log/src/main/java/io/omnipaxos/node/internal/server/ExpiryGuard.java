@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * a listener that asks for the whole history, and warns of one that seems to need it.
  * Thread-safe.
  */
-public final class ExpiryGuard {
+final class ExpiryGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(ExpiryGuard.class);
 
@@ -49,7 +49,7 @@ public final class ExpiryGuard {
 	 * Announces, before the log starts, that the application will say when it is ready.
 	 * @param lazy whether it only creates its parts afterwards, at their first use
 	 */
-	public void awaitApplication(boolean lazy) {
+	void awaitApplication(boolean lazy) {
 		this.lazy = lazy;
 		this.awaitsApplication = true;
 	}
@@ -96,7 +96,7 @@ public final class ExpiryGuard {
 	}
 
 	/** Returns how the retention conflicts with a listener, or {@code null}. */
-	public @Nullable String warning() {
+	@Nullable String warning() {
 		String keeping = this.subscriptions.keepingHistory();
 		if (keeping != null && this.subscriptions.isHistoryKeptLate()) {
 			return ("The listener %s needs the whole history, but was added after the application was ready, so entries"

@@ -11,7 +11,6 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
-import io.omnipaxos.node.internal.server.ExpiryGuard;
 
 /**
  * What projections and health have to know about a plain log, which may also be a mock.
@@ -33,16 +32,14 @@ public final class PlainLogs {
 
 	/** Lets expiry wait for the listeners of an application that is starting. */
 	public static void awaitApplication(ReplicatedLog<?> log, boolean lazy) {
-		expiry(log).ifPresent((guard) -> guard.awaitApplication(lazy));
+		if (log instanceof DefaultReplicatedLog<?> own) {
+ own.awaitApplication(lazy);
+}
 	}
 
 	/** Returns how the retention of a log conflicts with a listener, if it does. */
 	public static Optional<String> retentionWarning(ReplicatedLog<?> log) {
-		return expiry(log).map(ExpiryGuard::warning);
-	}
-
-	private static Optional<ExpiryGuard> expiry(ReplicatedLog<?> log) {
-		return (log instanceof DefaultReplicatedLog<?> own) ? own.expiry() : Optional.empty();
+		return (log instanceof DefaultReplicatedLog<?> own) ? own.retentionWarning() : Optional.empty();
 	}
 
 	/** Counts a listener as the application's own if a condition holds on its caller. */

@@ -112,8 +112,8 @@ final class Coordinator {
 		if (this.projections.stream().anyMatch(ComparedProjection::finishRebuild)) {
 			pause(Duration.ZERO, this.pauses.first());
 		}
-		List<CompletableFuture<Comparison>> waiting = List.copyOf(this.requests);
-		if (waiting.isEmpty() && (!isDue() || this.participant.obstacle().isPresent())) {
+		int waiting = this.requests.size();
+		if (waiting == 0 && (!isDue() || this.participant.obstacle().isPresent())) {
 			return;
 		}
 		Set<Long> voters = this.node.configuration().nodes().stream().map(NodeId::value).collect(Collectors.toSet());
@@ -121,14 +121,15 @@ final class Coordinator {
 			.run(this.projections.stream().map(ComparedProjection::name).toList());
 		if (result != null) {
 			// The caller of a long comparison may have left.
-			if ((!result.absent().isEmpty() || !waiting.isEmpty()) && !this.stopped) {
+			if ((!result.absent().isEmpty() || waiting > 0) && !this.stopped) {
 				logger.info("{}", LogLines.escape(describe(result)));
 			}
 			if (!result.isSettled()) {
 				retryLater();
 			}
-			this.requests.removeAll(waiting);
-			waiting.forEach((request) -> request.complete(result));
+			for (int i = 0; i < waiting; i++) {
+				this.requests.remove().complete(result);
+			}
 		}
 	}
 

@@ -101,7 +101,8 @@ public final class NodeTables {
 	 */
 	public CompletableFuture<Void> rebuild(ReplicatedLog<?> log, @Nullable String projection) {
 		CompletableFuture<?>[] rebuilds = of(log).filter((one) -> projection == null || one.name().equals(projection))
-			.map((one) -> CompletableFuture.supplyAsync(one::rebuild, DaemonThread::run).thenCompose((end) -> end))
+			.map((one) -> CompletableFuture.completedFuture(one)
+				.thenComposeAsync(ComparedProjection::rebuild, DaemonThread::run))
 			.toArray(CompletableFuture<?>[]::new);
 		if (rebuilds.length == 0) {
 			throw new IllegalArgumentException(
