@@ -8,27 +8,33 @@ import java.util.Objects;
  *
  * @param version the {@linkplain Projection#version() version} that has built the tables
  * @param snapshot as in {@link Digests#snapshot()}
+ * @param end index at which the last rebuild is complete
  * @param repaired whether an operator has had them rebuilt since they last agreed with a
  * majority
  */
-record Build(long version, long snapshot, Phase phase, boolean repaired) {
+record Build(long version, long snapshot, Phase phase, long end, boolean repaired) {
+
+	static Build serving(long version, long snapshot) {
+		return new Build(version, snapshot, Phase.SERVING, 0, false);
+	}
 
 	static Build of(Position row) {
 		String[] parts = Objects.requireNonNull(row.history()).split(" ", -1);
-		return new Build(row.index(), Long.parseLong(parts[0]), Phase.valueOf(parts[1]),
-				Boolean.parseBoolean(parts[2]));
+		return new Build(row.index(), Long.parseLong(parts[0]), Phase.valueOf(parts[1]), Long.parseLong(parts[2]),
+				Boolean.parseBoolean(parts[3]));
 	}
 
 	Position toRow(String key) {
-		return new Position(key, this.version, "%s %s %s".formatted(this.snapshot, this.phase, this.repaired));
+		return new Position(key, this.version,
+				"%s %s %s %s".formatted(this.snapshot, this.phase, this.end, this.repaired));
 	}
 
 	Build in(Phase next) {
-		return new Build(this.version, this.snapshot, next, this.repaired);
+		return new Build(this.version, this.snapshot, next, this.end, this.repaired);
 	}
 
 	Build from(long otherSnapshot) {
-		return new Build(this.version, otherSnapshot, this.phase, this.repaired);
+		return new Build(this.version, otherSnapshot, this.phase, this.end, this.repaired);
 	}
 
 	enum Phase {

@@ -10,6 +10,8 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.node.health.HealthCode;
+import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.internal.inspect.LogHold;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.event.Build.Phase;
@@ -34,8 +36,6 @@ final class Builds {
 
 	private static final Logger logger = LoggerFactory.getLogger(Builds.class);
 
-	private static final long NOT_KNOWN = Long.MAX_VALUE;
-
 	private static final Duration POLL = Duration.ofMillis(10);
 
 	private final Projection settings;
@@ -44,7 +44,10 @@ final class Builds {
 
 	private final String key;
 
-	private final Claim claim;
+	/** Whether no other process can use the database. */
+	private final boolean embedded;
+
+	private volatile boolean takenOver;
 
 	private volatile Build current;
 
@@ -52,9 +55,6 @@ final class Builds {
 	private volatile @Nullable String cause;
 
 	private boolean repairing;
-
-	/** The index at which a rebuild has caught up. */
-	private volatile long end = NOT_KNOWN;
 
 	/** Counts how often the tables were emptied, or were about to be. */
 	private final AtomicInteger generation = new AtomicInteger();
@@ -65,12 +65,12 @@ final class Builds {
 		this.settings = settings;
 		this.positions = positions;
 		this.key = positions.own("build").key();
-		this.claim = new Claim(settings.name(), positions);
+		this.embedded = schema().isEmbedded();
 		boolean empty = positions.read(owner).isNew();
 		Position row = positions.row(this.key);
 		if (row.isNew() || empty) {
-			this.current = new Build(settings.version(), empty ? 0 : Digests.UNKNOWN, Phase.SERVING, false);
-			positions.put(this.current.toRow(this.key));
+			this.current = Build.serving(settings.version(), empty ? 0 : Digests.UNKNOWN);
+			positions.put(row, this.current.toRow(this.key));
 			if (!empty) {
 				logger.atLevel((settings.version() > 1) ? Level.WARN : Level.INFO)
 					.log("The projection {} names its tables for the first time, so their rows stay, and count as"
@@ -90,13 +90,39 @@ final class Builds {
 		return this.current;
 	}
 
-	Claim claim() {
-		return this.claim;
+	TableSchema schema() {
+		return new TableSchema(new JdbcTemplate(this.positions.dataSource()), List.of(this.settings.tables()));
 	}
 
-	boolean hasRows() {
-		return new TableSchema(new JdbcTemplate(this.positions.dataSource()), List.of(this.settings.tables()))
-			.hasRows();
+	/**
+	 * Looks whether another process builds the same tables, or has given them its
+	 * version.
+	 */
+	synchronized void lookForOthers() {
+		Position row = this.embedded ? null : this.positions.row(this.key);
+		if (row != null && !row.isNew()) {
+			this.takenOver = isOfOtherRelease(row) || (Build.of(row).phase() == Phase.REBUILDING && !isRebuilding());
+		}
+	}
+
+	private boolean isOfOtherRelease(Position row) {
+		return !row.isNew() && row.index() != this.current.version() && row.index() != this.settings.version();
+	}
+
+	/** Returns what the last look has found, if anything. */
+	@Nullable HealthReason takeOver() {
+		return this.takenOver ? new HealthReason(HealthCode.TABLES_SHARED,
+				("Another process has emptied the tables of the projection %s for a rebuild."
+						+ " Give each node its own database, or remove 'tables' from @Projection")
+					.formatted(this.settings.name()))
+				: null;
+	}
+
+	void refuseIfTakenOver() {
+		HealthReason reason = takeOver();
+		if (reason != null) {
+			throw new PositionUnavailableException(reason.text(), null);
+		}
 	}
 
 	int generation() {
@@ -116,7 +142,7 @@ final class Builds {
 
 	/** Returns whether the tables are whole if the projection has reached an index. */
 	boolean isBuiltAt(long index) {
-		return this.cause == null && (this.current.phase() != Phase.REBUILDING || index >= this.end);
+		return this.cause == null && (this.current.phase() != Phase.REBUILDING || index >= this.current.end());
 	}
 
 	/** Makes a rebuild due. */
@@ -176,21 +202,26 @@ final class Builds {
 		}
 	}
 
-	/** The position is marked as starting over, and the tables are filled next. */
-	synchronized void filling(long snapshot) {
+	/**
+	 * The position is marked as starting over, and the tables are filled next. A repair
+	 * is complete where the projection was before, because the next entry may fail on all
+	 * nodes.
+	 * @param previous index of the position before that mark
+	 * @param length length of the log
+	 */
+	synchronized void filling(long snapshot, long previous, long length) {
 		this.generation.incrementAndGet();
-		this.end = NOT_KNOWN;
-		boolean repaired = (this.cause != null) ? this.repairing : this.current.repaired();
+		boolean begins = this.cause != null;
+		boolean repaired = begins ? this.repairing : this.current.repaired();
+		long end = repaired ? Math.min(begins ? previous : this.current.end(), length) : length;
 		save(new Build(this.settings.version(), snapshot, isRebuilding() ? Phase.REBUILDING : this.current.phase(),
-				repaired));
+				Math.max(end, 1), repaired));
 		this.cause = null;
 	}
 
 	/** The projection continues at a position that it has checked or written. */
 	void continuing(Source source) {
-		if (isRebuilding() && this.end == NOT_KNOWN) {
-			this.end = source.catchUp();
-		}
+
 		if (this.current.snapshot() == Digests.UNKNOWN && source.isComplete()) {
 			change(generation(), (build) -> build.from(0));
 		}
@@ -216,7 +247,10 @@ final class Builds {
 
 	private void save(Build next) {
 		if (!next.equals(this.current)) {
-			this.positions.put(next.toRow(this.key));
+			Position row = this.positions.row(this.key);
+			if (!isOfOtherRelease(row)) {
+				this.positions.put(row, next.toRow(this.key));
+			}
 			this.current = next;
 		}
 	}

@@ -87,7 +87,7 @@ final class NamedTables implements ComparedProjection {
 		if (this.running.isStopped() || !log().status().connectivity().leader()) {
 			return "it starts, stops, or has no leader";
 		}
-		if (this.builds.claim().reason() != null) {
+		if (this.builds.takeOver() != null) {
 			return "it shares its database with another process";
 		}
 		if (this.draining || this.builds.isRebuilding()) {
@@ -100,7 +100,6 @@ final class NamedTables implements ComparedProjection {
 
 	@Override
 	public String schema() {
-		this.builds.claim().check();
 		this.compared = this.builds.generation();
 		return "%s %s %s".formatted(name(), this.settings.version(), this.reader.schema());
 	}
@@ -154,10 +153,6 @@ final class NamedTables implements ComparedProjection {
 		SubscriptionEndedException failure = null;
 		try {
 			reads.catchUp(timeout);
-			this.builds.claim().check();
-		}
-		catch (PositionUnavailableException ex) {
-			throw reads.notCurrent(String.valueOf(ex.getMessage()));
 		}
 		catch (SubscriptionEndedException ex) {
 			failure = ex;
@@ -172,7 +167,7 @@ final class NamedTables implements ComparedProjection {
 	}
 
 	private @Nullable HealthReason refusal() {
-		HealthReason shared = this.builds.claim().reason();
+		HealthReason shared = this.builds.takeOver();
 		if (shared != null) {
 			return shared;
 		}
@@ -266,6 +261,16 @@ final class NamedTables implements ComparedProjection {
 	private void restart() {
 		this.running.restart(() -> this.builds.demand("an operator has asked for that", true));
 		this.findings = Findings.NONE;
+	}
+
+	@Override
+	public void lookForOthers() {
+		try {
+			this.builds.lookForOthers();
+		}
+		catch (PositionUnavailableException ex) {
+			logger.debug("The projection {} reports an outage of its database itself", name(), ex);
+		}
 	}
 
 	@Override

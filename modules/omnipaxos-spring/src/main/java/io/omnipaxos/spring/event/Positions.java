@@ -41,9 +41,13 @@ final class Positions {
 	/** Whether other instances use the log without being members of it. */
 	private final boolean sharedLogs;
 
+	/** Whether the projection names its tables, and so has its own database. */
+	private final boolean named;
+
 	private volatile boolean found;
 
-	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs) {
+	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs, boolean named) {
+		this.named = named;
 		this.transactions = transactions;
 		this.jdbc = transactions.jdbc();
 		this.table = table;
@@ -63,7 +67,8 @@ final class Positions {
 							: beans.getBean(manager, PlatformTransactionManager.class),
 					beans.getBeanProvider(LogDatabase.class).getIfUnique());
 			return new Positions(transactions, new PositionTable(transactions, settings, place),
-					beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared));
+					beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared),
+					settings.tables().length > 0);
 		}
 		catch (NoSuchBeanDefinitionException ex) {
 			// Spring Boot would only report the cause.
@@ -125,10 +130,9 @@ final class Positions {
 		return run(UNREADABLE, () -> this.table.row(key));
 	}
 
-	/** Writes such a row. */
-	void put(Position row) {
+	/** Replaces such a row. */
+	void put(Position stored, Position row) {
 		this.table.requireHistory();
-		Position stored = row(row.key());
 		if (!run("The position can't be written", () -> execute(() -> write(stored, row)))) {
 			throw new PositionUnavailableException(
 					"Another process has written the row %s of omnipaxos_projection.".formatted(row.key())
@@ -215,7 +219,7 @@ final class Positions {
 			return write(locked, to);
 		});
 		boolean shared = this.sharedLogs || log.status().configuration().nodes().size() > 1;
-		return (shared && this.table.commitsAtTruncate()) ? alone(from.key(), fill) : fill.get();
+		return (shared && !this.named && this.table.commitsAtTruncate()) ? alone(from.key(), fill) : fill.get();
 	}
 
 	/**

@@ -165,7 +165,8 @@ final class Projector {
 
 	private Position begin() {
 		if (this.builds != null) {
-			this.builds.claim().check();
+			this.builds.lookForOthers();
+			this.builds.refuseIfTakenOver();
 		}
 		Position found = this.positions.read(this.owner);
 		this.checkpoint = OptionalLong.of(found.index());
@@ -189,7 +190,7 @@ final class Projector {
 
 	/** The method that empties the tables may add first rows, as it does in a rebuild. */
 	private Position beginAtFirstEntry(Position found) {
-		if (this.builds == null || !this.methods.canEmpty() || this.builds.hasRows()) {
+		if (this.builds == null || !this.methods.canEmpty() || this.builds.schema().hasRows()) {
 			return found;
 		}
 		return startOver(found, new StateCopy<>(0, EventMethods.NOTHING), null);
@@ -327,7 +328,8 @@ final class Projector {
 	private boolean fill(Position found, Position wanted, StateCopy<?> copy) {
 		Runnable marked = () -> {
 			if (this.builds != null) {
-				this.builds.filling(this.source.hasEventsBefore(copy.next()) ? copy.next() : 0);
+				this.builds.filling(this.source.hasEventsBefore(copy.next()) ? copy.next() : 0, found.index(),
+						this.source.log().indexes().decided());
 				this.gap.close();
 			}
 		};
@@ -357,6 +359,9 @@ final class Projector {
 
 	/** Processes events, except for those that were processed before. */
 	void take(List<? extends Event<?>> events) {
+		if (this.builds != null) {
+			this.builds.refuseIfTakenOver();
+		}
 		List<? extends Event<?>> rest = events;
 		while (this.position != null && !rest.isEmpty()) {
 			Position from = this.position;

@@ -20,7 +20,8 @@ enum Verdict {
 	UNDECIDED("Too few nodes have taken part to say which is right"),
 
 	NO_MAJORITY("No majority agrees on all tables, so all nodes keep serving. Look for generated IDs, clocks and"
-			+ " migrations that change rows, and then raise the version of the projection"),
+			+ " migrations that change rows, and then raise the version of the projection. If you know which"
+			+ " node is wrong, rebuild that one"),
 
 	SURVIVED_REBUILD("A rebuild has not removed the difference, so this node keeps serving. The projection is not"
 			+ " deterministic, or the others have rows that its source lacks. Correct that, and raise its version"),
@@ -61,8 +62,8 @@ enum Verdict {
 
 	Build applyTo(Build build) {
 		return switch (this) {
-			case UNANIMOUS -> new Build(build.version(), 0, Phase.SERVING, false);
-			case CONFIRMED -> new Build(build.version(), build.snapshot(), Phase.SERVING, false);
+			case UNANIMOUS -> Build.serving(build.version(), 0);
+			case CONFIRMED -> Build.serving(build.version(), build.snapshot());
 			case UNDECIDED -> build;
 			case NO_MAJORITY, SURVIVED_REBUILD, OUTVOTED_BY_SNAPSHOTS -> build.in(Phase.SERVING);
 			case OUTVOTED -> build.in(Phase.OUTVOTED);

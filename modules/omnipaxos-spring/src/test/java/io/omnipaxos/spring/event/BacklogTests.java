@@ -46,7 +46,8 @@ class BacklogTests {
 	@Tag("full")
 	void anEntrySeesNoStaleEntityOfThePreviousOne() {
 		append(10, 0, 10);
-		try (ProjectingApplication application = start(JpaProjectionTests.Factory.class, JpaProjectionTests.Manager.class, Shelves.class)) {
+		try (ProjectingApplication application = start(JpaProjectionTests.Factory.class,
+				JpaProjectionTests.Manager.class, Shelves.class)) {
 			application.bean(Projections.class).catchUp("backlog", Patience.LIMIT);
 			assertThat(this.jdbc.queryForList("SELECT customer FROM ticket", String.class)).containsExactly("10");
 		}

@@ -1,23 +1,31 @@
 package io.omnipaxos.spring.event;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.omnipaxos.core.storage.MemoryStorageFactory;
+import javax.sql.DataSource;
+
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
+import io.omnipaxos.spring.Servers;
 import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.TableCluster.Dozens;
 import io.omnipaxos.spring.event.TableCluster.FromSnapshot;
 import io.omnipaxos.spring.event.TableCluster.Stock;
 import io.omnipaxos.spring.event.TableCluster.Unnamed;
 import io.omnipaxos.test.internal.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -64,13 +72,22 @@ class RebuildTests {
 	}
 
 	@Test
-	void aNodeGivesUpTablesThatAnotherProcessHasClaimed() {
-		try (TableCluster cluster = new TableCluster(1, Stock.class)) {
+	@Tag("full")
+	void aNodeGivesUpTablesThatAnotherProcessHasRebuilt() {
+		String schema = "shared_" + UUID.randomUUID().toString().replace("-", "");
+		DataSource shared = new DriverManagerDataSource(Servers.postgreSql() + "&currentSchema=" + schema);
+		new JdbcTemplate(shared)
+			.execute("CREATE SCHEMA %s; CREATE TABLE stock (item TEXT, amount INT)".formatted(schema));
+		try (TableCluster cluster = new TableCluster(List.of(shared, shared, shared), Unnamed.class)) {
 			cluster.order("book");
-			new ProjectingApplication(new MemoryStorageFactory(), cluster.jdbc(1).getDataSource(), Stock.class).close();
-			await().untilAsserted(
-					() -> assertThatThrownBy(() -> cluster.catchUp(1)).hasMessageContaining("its own database"));
-			assertThat(cluster.health(1)).startsWith("tables-shared");
+			List.of(1, 2).forEach((pid) -> cluster.deploy(pid, Stock.class));
+			cluster.deploy(3, Dozens.class);
+			await().until(() -> cluster.health(1).startsWith("tables-shared")
+					&& cluster.health(2).startsWith("tables-shared"));
+			assertThatThrownBy(() -> cluster.catchUp(1)).hasMessageContaining("its own database");
+			cluster.at(1).orders().append(new Order("pen", 1)).join();
+			cluster.awaitServing(3);
+			assertThat(cluster.sum(3)).isEqualTo(24);
 		}
 	}
 
@@ -124,13 +141,17 @@ class RebuildTests {
 	}
 
 	@Test
-	void anEntryThatStopsTheProjectionLeavesARunningNodeReady() {
+	@Tag("full")
+	void anEntryThatStopsTheProjectionLeavesARunningNodeReadyAlsoAfterARebuild() {
 		try (TableCluster cluster = new TableCluster(1, RefusingPens.class)) {
 			cluster.order("book");
 			assertThat(cluster.health(1)).isEmpty();
 			cluster.at(1).orders().append(new Order("pen", 1)).join();
 			await().until(() -> cluster.at(1).orders().subscriptions().get(0).reason() != null);
 			assertThat(cluster.health(1)).isEmpty();
+			cluster.rebuild(1);
+			assertThat(cluster.health(1)).isEmpty();
+			assertThat(cluster.sum(1)).isEqualTo(12);
 		}
 	}
 

@@ -38,17 +38,25 @@ final class TableCluster implements AutoCloseable {
 
 	private final List<MemoryStorageFactory> storages = new ArrayList<>();
 
-	private final List<DataSource> databases = new ArrayList<>();
+	private final List<DataSource> databases;
 
 	private final Map<Integer, ProjectingApplication> nodes = new ConcurrentHashMap<>();
 
 	TableCluster(int size, Class<?>... beans) {
-		for (int pid = 1; pid <= size; pid++) {
-			this.storages.add(new MemoryStorageFactory("node-" + pid, 0));
-			this.databases.add(ProjectingApplication.database(UUID.randomUUID().toString()));
-			jdbc(pid).execute("CREATE TABLE stock (item VARCHAR(20) PRIMARY KEY, amount INT)");
-		}
-		IntStream.rangeClosed(1, size).forEach((pid) -> deploy(pid, beans));
+		this(Stream.generate(TableCluster::database).limit(size).toList(), beans);
+	}
+
+	TableCluster(List<DataSource> databases, Class<?>... beans) {
+		this.databases = databases;
+		IntStream.rangeClosed(1, databases.size())
+			.forEach((pid) -> this.storages.add(new MemoryStorageFactory("node-" + pid, 0)));
+		IntStream.rangeClosed(1, databases.size()).forEach((pid) -> deploy(pid, beans));
+	}
+
+	private static DataSource database() {
+		DataSource database = ProjectingApplication.database(UUID.randomUUID().toString());
+		new JdbcTemplate(database).execute("CREATE TABLE stock (item VARCHAR(20) PRIMARY KEY, amount INT)");
+		return database;
 	}
 
 	void deploy(int pid, Class<?>... beans) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 @Tag("full")
@@ -96,6 +97,19 @@ class TableComparisonTests {
 
 			cluster.tables(2).rebuild(cluster.at(2).seats().log(), "tickets").join();
 			await().until(() -> cluster.health(3).startsWith("tables-diverged"));
+		}
+	}
+
+	@Test
+	void aCoordinatorThatLacksAProjectionAcquitsNoNode() {
+		try (TableCluster cluster = new TableCluster(3, Stock.class, Tickets.class)) {
+			cluster.order("book");
+			cluster.jdbc(3).update("DELETE FROM stock");
+			cluster.compare();
+			cluster.deploy(1, Tickets.class);
+			await().untilAsserted(() -> assertThatThrownBy(() -> cluster.tables(1).compare().join())
+				.hasMessageContaining("Node 3 is left out, because it has other projections"));
+			assertThat(cluster.health(3)).startsWith("tables-diverged");
 		}
 	}
 

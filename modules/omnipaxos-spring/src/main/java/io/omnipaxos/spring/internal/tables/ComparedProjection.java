@@ -59,6 +59,9 @@ public interface ComparedProjection {
 	 */
 	CompletableFuture<Void> rebuild();
 
+	/** Looks whether another process has rebuilt the same tables. */
+	void lookForOthers();
+
 	/** Records the end of a rebuild, and returns whether one has just ended. */
 	boolean finishRebuild();
 

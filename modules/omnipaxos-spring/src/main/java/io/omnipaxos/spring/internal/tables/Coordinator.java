@@ -109,6 +109,7 @@ final class Coordinator {
 	}
 
 	private void step() {
+		this.projections.forEach(ComparedProjection::lookForOthers);
 		if (this.projections.stream().anyMatch(ComparedProjection::finishRebuild)) {
 			pause(Duration.ZERO, this.pauses.first());
 		}

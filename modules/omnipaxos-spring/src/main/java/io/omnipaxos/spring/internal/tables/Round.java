@@ -1,8 +1,6 @@
 package io.omnipaxos.spring.internal.tables;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +33,8 @@ final class Round {
 
 	private final long id = ThreadLocalRandom.current().nextLong();
 
+	private final long self;
+
 	private final Set<Long> voters;
 
 	private final Network network;
@@ -47,6 +47,7 @@ final class Round {
 	private final Map<Long, String> absent = new TreeMap<>();
 
 	Round(long self, Set<Long> voters, Network network) {
+		this.self = self;
 		this.voters = voters;
 		this.network = network;
 		Stream.concat(Stream.of(self), voters.stream()).forEach((node) -> this.present.put(node, new TreeMap<>()));
@@ -78,14 +79,13 @@ final class Round {
 			return false;
 		}
 		Map<Long, Reply> replies = await(asked);
-		// The most common schema lets a majority compare, even if the coordinator has
-		// another.
-		List<Long> schemas = replies.values().stream().map(Reply::number).toList();
-		long common = schemas.stream()
-			.max(Comparator.comparingInt((one) -> Collections.frequency(schemas, one)))
-			.orElse(0L);
+		// A node with further projections would take them for compared.
+		Reply own = replies.get(this.self);
 		replies.forEach((node, reply) -> {
-			if (reply.number() != common) {
+			if (own == null) {
+				dismiss(node, "the node that compares is left out");
+			}
+			else if (reply.number() != own.number()) {
 				dismiss(node, "it has other projections, versions, columns or migrations");
 			}
 		});

@@ -107,6 +107,11 @@ public record TableSchema(JdbcTemplate jdbc, List<String> tables) {
 		return found;
 	}
 
+	/** Returns whether the database runs in this process. */
+	public boolean isEmbedded() {
+		return ask((connection) -> connection.getMetaData().getURL().matches("jdbc:h2:(?!tcp:|ssl:).*"));
+	}
+
 	/** Returns whether any of the tables has a row. */
 	public boolean hasRows() {
 		return this.tables.stream().anyMatch((table) -> hasRows(this.jdbc, table));
