@@ -67,6 +67,19 @@ class KeptHistoryTests {
 	}
 
 	@Test
+	void whatIsLeftAfterAnExpiryIsKeptAcrossARestart() {
+		run((log) -> {
+			followAndFill(log, STORE);
+			await().until(() -> log.indexes().compacted() > 0);
+			followAndFill(log, STORE.keepingHistory());
+		}).close();
+		run((log) -> {
+			log.readBarrier().join();
+			await().during(Duration.ofSeconds(2)).until(() -> log.indexes().compacted() <= 300);
+		}).close();
+	}
+
+	@Test
 	void aLazyStoreGetsTimeAndAWarning() {
 		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
 		try (ConfigurableApplicationContext context = run(ReplicatedLog::name,

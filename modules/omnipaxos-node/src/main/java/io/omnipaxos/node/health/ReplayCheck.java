@@ -131,6 +131,7 @@ final class ReplayCheck {
 			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
 				return HealthCode.STATE_FAILED
 					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
+					.and("A new subscription replaces a failed one if both have the same FollowOptions.named()")
 					.and(EXEMPTION);
 			}
 		}

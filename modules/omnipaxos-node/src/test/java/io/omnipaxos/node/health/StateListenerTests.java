@@ -105,6 +105,16 @@ class StateListenerTests {
 	}
 
 	@Test
+	void aFailureCountsAgainOnceItsSupposedSuccessorIsClosed() {
+		failedStore(FollowOptions.DEFAULT);
+		this.repaired.complete(true);
+		try (Subscription export = this.log.follow(0, this::applyOnceRepaired)) {
+			export.reached(2).join();
+		}
+		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@Test
 	void aNamedStoreIsOnlyReplacedByItsName() {
 		failedStore(FollowOptions.DEFAULT.named("store"));
 		this.repaired.complete(true);

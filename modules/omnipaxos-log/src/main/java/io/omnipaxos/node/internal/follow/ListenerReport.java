@@ -35,6 +35,10 @@ record ListenerReport(SubscriptionStatus status, Standing standing, @Nullable Li
 				&& (this.queried.getAsBoolean() || this.replayed < replayEnd));
 	}
 
+	boolean isNamed() {
+		return this.identity != null && this.identity.name() != null;
+	}
+
 	boolean isOfStore() {
 		return this.identity != null && (this.standing == Standing.STATE || this.queried.getAsBoolean());
 	}

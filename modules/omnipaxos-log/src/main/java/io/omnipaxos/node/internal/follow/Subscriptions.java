@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -278,6 +279,8 @@ public final class Subscriptions<T> {
 		else {
 			this.failed.remove(subscription.key());
 		}
+		Optional.ofNullable(this.succession.reopened(subscription))
+			.ifPresent((vacancy) -> remember(vacancy.key(), vacancy.report()));
 		this.lengthCheck.remove(subscription);
 		if (this.open.remove(subscription)) {
 			this.names.computeIfPresent(subscription.name(), (name, count) -> (count > 1) ? count - 1 : null);

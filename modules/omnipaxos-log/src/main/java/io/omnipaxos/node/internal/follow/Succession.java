@@ -19,6 +19,9 @@ final class Succession {
 	/** Failed stores that have not followed again, by the keys of their subscriptions. */
 	private final Map<Object, Vacancy> vacancies = new LinkedHashMap<>();
 
+	/** Vacancies that an unnamed listener has filled, by the key of its subscription. */
+	private final Map<Object, Vacancy> guessed = new HashMap<>();
+
 	/** Successors that were added before the end of a subscription, by its key. */
 	private final Map<Object, LogSubscription<?>> early = new HashMap<>();
 
@@ -48,6 +51,9 @@ final class Succession {
 			return null;
 		}
 		this.vacancies.remove(filled.key());
+		if (!filled.closed() && !next.isNamed()) {
+			this.guessed.put(subscription.key(), filled);
+		}
 		subscription.succeed(filled.report());
 		return filled.key();
 	}
@@ -77,7 +83,23 @@ final class Succession {
 		return false;
 	}
 
-	private record Vacancy(Object key, ListenerReport report, boolean closed) {
+	/**
+	 * Takes back a guess whose successor was closed, because that was no store.
+	 * @return the failure that counts again, or {@code null}
+	 */
+	@Nullable Vacancy reopened(LogSubscription<?> ended) {
+		if (ended.isDismissed()) {
+			this.guessed.values().removeIf((vacancy) -> vacancy.key().equals(ended.key()));
+		}
+		Vacancy vacancy = this.guessed.remove(ended.key());
+		if (vacancy == null || ended.failure().isPresent()) {
+			return null;
+		}
+		this.vacancies.put(vacancy.key(), vacancy);
+		return vacancy;
+	}
+
+	record Vacancy(Object key, ListenerReport report, boolean closed) {
 	}
 
 }

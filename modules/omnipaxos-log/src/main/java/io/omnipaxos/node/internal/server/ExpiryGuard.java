@@ -68,10 +68,9 @@ final class ExpiryGuard {
 
 	/** Returns whether no entry of a replica may expire now. */
 	boolean holds(LogIndexes indexes, boolean full) {
-		// The wait must not block an application that fills the storage during its start.
-		boolean blocks = full && this.ownEntries.sum() > this.retention.entries();
+		// The wait is a guess, so it must not block writes to a full storage.
 		// In the other order, a listener could be missed that is added as the start ends.
-		return (isStarting() && !blocks && mayHaveBeenHeld(indexes)) || this.subscriptions.keepingHistory() != null;
+		return (isStarting() && !full && mayHaveBeenHeld(indexes)) || this.subscriptions.keepingHistory() != null;
 	}
 
 	private boolean isStarting() {
@@ -80,11 +79,10 @@ final class ExpiryGuard {
 		return deadline == null || (incomplete && System.nanoTime() - deadline < 0);
 	}
 
-	/**
-	 * Such a log is complete, although other processes have written more than it retains.
-	 */
+	/** Such a log has more entries of other processes than regular expiry leaves. */
 	private boolean mayHaveBeenHeld(LogIndexes indexes) {
-		return indexes.compacted() == 0 && indexes.accepted() - this.ownEntries.sum() > this.retention.entries();
+		long usual = this.retention.entries() + ((indexes.compacted() > 0) ? 2 * this.retention.interval() : 0);
+		return indexes.accepted() - indexes.compacted() - this.ownEntries.sum() > usual;
 	}
 
 	/** Logs the warning once, because each client may add a listener. */

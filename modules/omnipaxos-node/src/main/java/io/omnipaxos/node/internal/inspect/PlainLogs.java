@@ -33,8 +33,8 @@ public final class PlainLogs {
 	/** Lets expiry wait for the listeners of an application that is starting. */
 	public static void awaitApplication(ReplicatedLog<?> log, boolean lazy) {
 		if (log instanceof DefaultReplicatedLog<?> own) {
- own.awaitApplication(lazy);
-}
+			own.awaitApplication(lazy);
+		}
 	}
 
 	/** Returns how the retention of a log conflicts with a listener, if it does. */
