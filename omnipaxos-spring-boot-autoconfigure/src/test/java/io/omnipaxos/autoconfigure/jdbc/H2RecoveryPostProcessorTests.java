@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 
 import javax.sql.DataSource;
 
@@ -12,13 +15,16 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.jdbc.CommitFindingH2Driver;
+import io.omnipaxos.storage.jdbc.H2Recovery;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -111,6 +117,29 @@ class H2RecoveryPostProcessorTests {
 				assertThat(hasOrderedWrites("reports")).isEqualTo(syncs);
 				assertThat(hasOrderedWrites("node")).isTrue();
 			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", ";CIPHER=AES" })
+	void aSecondDatabaseSurvivesAnInterruptAndCanBeProtectedLater(String settings) throws SQLException {
+		try (HikariDataSource reports = new HikariDataSource()) {
+			reports.setJdbcUrl("jdbc:h2:%s;MAX_MEMORY_ROWS=2%s".formatted(this.directory.resolve("reports"), settings));
+			reports.setPassword("file user");
+			H2Recovery.findLastCommitsOfCandidate(reports);
+			try (Connection connection = reports.getConnection(); Statement sql = connection.createStatement()) {
+				sql.execute("create table report(id int)");
+				Thread.currentThread().interrupt();
+				try {
+					sql.execute("insert into report values 1");
+				}
+				finally {
+					Thread.interrupted();
+				}
+				assertThat(EmbeddedH2.protect(connection)).isTrue();
+				assertThat(sql.executeUpdate("insert into report select x from report, system_range(1, 50)"))
+					.isEqualTo(50);
+			}
+		}
 	}
 
 	private boolean hasOrderedWrites(String name) throws IOException {

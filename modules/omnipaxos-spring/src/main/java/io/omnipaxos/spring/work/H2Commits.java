@@ -33,7 +33,12 @@ final class H2Commits {
 
 	private final JdbcTemplate jdbc;
 
-	private final AtomicBoolean denied = new AtomicBoolean();
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	private volatile boolean denied;
+
+	/** Whether there is a file that only a connection can sync. */
+	private volatile boolean unreachable;
 
 	/** The file of the data source, for steps that have no connection. */
 	private volatile @Nullable OpenFile file;
@@ -55,7 +60,7 @@ final class H2Commits {
 	}
 
 	private Runnable syncOf(Connection connection) throws SQLException {
-		if (!isH2OnDisk(connection) || this.denied.get()) {
+		if (!isH2OnDisk(connection) || this.denied) {
 			return () -> {
 			};
 		}
@@ -68,6 +73,7 @@ final class H2Commits {
 	void findFile() {
 		this.jdbc.execute((Connection connection) -> {
 			this.file = isH2OnDisk(connection) ? EmbeddedH2.fileOf(connection) : null;
+			this.unreachable = isH2OnDisk(connection) && this.file == null;
 			return true;
 		});
 		this.searched = true;
@@ -88,6 +94,9 @@ final class H2Commits {
 		if (known != null && known.hasChanged()) {
 			calmly(known::sync);
 		}
+		else if (this.unreachable) {
+			warnOnce();
+		}
 	}
 
 	private static boolean isH2OnDisk(Connection connection) throws SQLException {
@@ -103,11 +112,16 @@ final class H2Commits {
 			if (ex.getErrorCode() != ADMIN_RIGHTS_REQUIRED) {
 				throw ex;
 			}
-			if (this.denied.compareAndSet(false, true)) {
-				logger
-					.warn("After a crash, a job or step may be done although H2 has lost its changes. To prevent that,"
-							+ " give the user of the data source admin rights, and restart the application");
-			}
+			this.denied = true;
+			warnOnce();
+		}
+	}
+
+	private void warnOnce() {
+		if (this.warned.compareAndSet(false, true)) {
+			logger.warn("After a crash, a job or step may be done although H2 has lost its changes. To prevent that,"
+					+ " give the user of the data source admin rights, and restart the application. If H2 is a server,"
+					+ " also write only in transactional jobs and steps");
 		}
 	}
 

@@ -55,11 +55,11 @@ public final class CommitFindingH2Driver extends Driver {
 		}
 		Connection connection = connectWithSettings(url, info);
 		try {
-			if (H2Recovery.isCandidate(url)) {
-				EmbeddedH2.protectIfUsed(connection);
-			}
-			else {
+			if (!H2Recovery.isCandidate(url)) {
 				EmbeddedH2.protect(connection);
+			}
+			else if (!EmbeddedH2.protectIfUsed(connection)) {
+				EmbeddedH2.shield(connection);
 			}
 			return connection;
 		}

@@ -60,6 +60,22 @@ public final class EmbeddedH2 {
 	}
 
 	/**
+	 * Only keeps interrupts from closing a database. Without a write delay, the threads
+	 * of the application write its file.
+	 */
+	public static void shield(Connection connection) throws SQLException {
+		try {
+			H2Store store = H2Store.of(connection);
+			if (store != null) {
+				store.shield();
+			}
+		}
+		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			warn(connection, ex);
+		}
+	}
+
+	/**
 	 * Looks for what an interrupted {@code ALTER TABLE} has left in a file with logs or
 	 * projections. This may commit the connection's transaction.
 	 * @throws IllegalStateException if a table has lost its rows

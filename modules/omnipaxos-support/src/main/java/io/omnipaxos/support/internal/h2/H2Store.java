@@ -111,6 +111,16 @@ final class H2Store {
 		return this.openFile;
 	}
 
+	/** Keeps interrupts from closing the file, which needs no sync. */
+	void shield() throws ReflectiveOperationException {
+		synchronized (this.file) {
+			FileChannel own = (FileChannel) this.channel.get(this.file);
+			if (!own.getClass().getPackageName().equals(H2Store.class.getPackageName())) {
+				install(own, own, null);
+			}
+		}
+	}
+
 	/** Puts our wrappers in place, unless they are. */
 	void protect() throws SQLException, ReflectiveOperationException {
 		// H2 does not use this monitor. Other connections wait here for the repair.
@@ -177,11 +187,17 @@ final class H2Store {
 
 	private void wrapChannels(H2Space space) throws ReflectiveOperationException, IOException {
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
-		FileChannel own = (FileChannel) this.channel.get(this.file);
+		FileChannel current = (FileChannel) this.channel.get(this.file);
+		FileChannel own = (current instanceof UninterruptibleChannel shield) ? shield.target() : current;
 		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
 				space::committed);
+		install(own, ordered, openPlain(own));
+	}
+
+	private void install(FileChannel own, FileChannel target, @Nullable RandomAccessFile plain)
+			throws ReflectiveOperationException {
 		CalmThreads threads = new CalmThreads();
-		FileChannel wrapped = new UninterruptibleChannel(ordered, openPlain(own), threads);
+		FileChannel wrapped = new UninterruptibleChannel(target, plain, threads);
 		if (this.encrypted.get(this.file) instanceof FileChannel original) {
 			FileChannel raw = new UninterruptibleChannel(original, null, threads);
 			this.encrypted.set(this.file, raw);

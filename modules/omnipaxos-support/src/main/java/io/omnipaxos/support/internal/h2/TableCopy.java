@@ -7,6 +7,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +35,10 @@ final class TableCopy {
 
 	private static final Logger logger = LoggerFactory.getLogger(TableCopy.class);
 
-	private static final Pattern NAME = Pattern.compile("(.+)_COPY_[1-9]\\d*_(?:0|[1-9]\\d*)");
+	/**
+	 * The first number counts the sessions since the start, so a year there is a user's.
+	 */
+	private static final Pattern NAME = Pattern.compile("(.+)_COPY_[1-9]\\d{0,2}_(?:0|[1-9]\\d*)");
 
 	private static final String STALE = "Stale copy from an interrupted ALTER TABLE";
 
@@ -81,13 +85,15 @@ final class TableCopy {
 	 */
 	private void check(Connection connection) {
 		try (Statement sql = connection.createStatement()) {
-			if (!STALE.equals(this.copy.getComment()) && hasRows(sql, this.copy)) {
+			String comment = Objects.requireNonNullElse(this.copy.getComment(), "");
+			if (!comment.endsWith(STALE) && hasRows(sql, this.copy)) {
 				if (isOriginalLost(sql)) {
 					throw new IllegalStateException(
 							"H2 was interrupted in ALTER TABLE, and the rows of %s are only in %s. %s"
 								.formatted(this.originalName, this.copy.getName(), remedy()));
 				}
-				sql.execute("COMMENT ON TABLE %s IS '%s'".formatted(quoted(this.copy), STALE));
+				sql.execute("COMMENT ON TABLE %s IS %s".formatted(quoted(this.copy),
+						StringUtils.quoteStringSQL((comment + " " + STALE).strip())));
 			}
 		}
 		catch (SQLException ex) {

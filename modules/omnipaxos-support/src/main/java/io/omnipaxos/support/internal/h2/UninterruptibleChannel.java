@@ -81,6 +81,10 @@ final class UninterruptibleChannel extends FileBaseDefault {
 		}
 	}
 
+	FileChannel target() {
+		return this.channel;
+	}
+
 	private <T> T call(Operation<T> operation) throws IOException {
 		try {
 			return this.threads.callInAnyCase(() -> {

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,12 @@ class TableCopyTests {
 	void aCopyNextToAnIntactTableStopsNoStart(String since) throws Exception {
 		run("shop", TABLES + COPY + since);
 
+		assertThatNoException().isThrownBy(() -> start("shop"));
+	}
+
+	@Test
+	void aDatedCopyOfAUserStopsNoStart() throws Exception {
+		run("shop", TABLES + "alter table orders rename to orders_copy_2026_11");
 		assertThatNoException().isThrownBy(() -> start("shop"));
 	}
 
