@@ -112,9 +112,9 @@ class ConsoleTests {
 			.contains("is drained");
 		assertThat(cluster.post(3, "/actuator/omnipaxos", "{\"takeBack\":2}").statusCode()).isEqualTo(200);
 		assertThat(cluster.post(3, "/actuator/omnipaxos", "{}").statusCode()).isEqualTo(400);
-		assertThat(cluster.post(3, "/actuator/omnipaxos/keyValue", "{\"operation\":\"dance\"}").body()).contains(
-				"The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause', 'resume',"
-						+ " 'forget', 'compare' or 'rebuild'");
+		assertThat(cluster.post(3, "/actuator/omnipaxos/keyValue", "{\"operation\":\"dance\"}").body())
+			.contains("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause', 'resume',"
+					+ " 'forget', 'compare' or 'rebuild'");
 	}
 
 	@Test
