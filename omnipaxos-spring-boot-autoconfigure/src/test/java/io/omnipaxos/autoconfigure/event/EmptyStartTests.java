@@ -232,6 +232,22 @@ class EmptyStartTests {
 	}
 
 	@Test
+	void namedTablesOutliveDeletedFilesUntilAnOperatorGivesThemUp(@TempDir Path data) throws IOException {
+		ApplicationContextRunner named = this.node.withUserConfiguration(HotelWithTables.class)
+			.withPropertyValues("omnipaxos.projections.accept-empty-start=false", "omnipaxos.storage.type=file",
+					"omnipaxos.storage.file.path=" + data);
+		book(named, "Ann");
+		FileSystemUtils.deleteRecursively(data);
+
+		named.run((context) -> {
+			assertRefused(context, HealthCode.POSITION_TAKEN, "lacks its volume");
+			assertThat(guests()).containsExactly("Ann");
+			assertThat(accept(context)).isEqualTo(200);
+			bookFirst(context, "Bob");
+		});
+	}
+
+	@Test
 	void theRowsStayIfASettingNamesAnotherDirectory(@TempDir Path data, @TempDir Path misspelt) {
 		book(inFiles(data), "Ann");
 
@@ -436,6 +452,15 @@ class EmptyStartTests {
 		void startOver(Rooms state) {
 			this.jdbc.update("DELETE FROM booking");
 			state.guests.values().forEach((guest) -> on(new Booked(guest)));
+		}
+
+	}
+
+	@Projection(name = "bookings", tables = "booking")
+	static class HotelWithTables extends Hotel {
+
+		HotelWithTables(Replicated<Rooms> rooms, ClusterLocks locks, JdbcTemplate jdbc) {
+			super(rooms, locks, jdbc);
 		}
 
 	}

@@ -221,7 +221,6 @@ final class Builds {
 
 	/** The projection continues at a position that it has checked or written. */
 	void continuing(Source source) {
-
 		if (this.current.snapshot() == Digests.UNKNOWN && source.isComplete()) {
 			change(generation(), (build) -> build.from(0));
 		}

@@ -116,7 +116,9 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 		if (origin.inMemory()) {
 			return origin.acceptsEmptyStart() ? Sign.NONE : earlierCluster(found);
 		}
-		boolean deletedOnPurpose = !origin.isAmbiguous() && place.equals(PositionTable.stored(origin.place().get()));
+		// Named tables may be the last copy, so only an operator gives them up.
+		boolean deletedOnPurpose = !this.positions.namesTables() && !origin.isAmbiguous()
+				&& place.equals(PositionTable.stored(origin.place().get()));
 		return deletedOnPurpose ? Sign.NONE : otherCluster(found, place);
 	}
 

@@ -92,6 +92,10 @@ final class Positions {
 		return found;
 	}
 
+	boolean namesTables() {
+		return this.named;
+	}
+
 	boolean hasSharedLogs() {
 		return this.sharedLogs;
 	}
