@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.internal.follow.RetryingListener.HoldUp;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Times the calls of the application's code on a subscription's thread, so that other
@@ -17,6 +19,23 @@ final class CurrentCall {
 
 	/** Start of the call by {@link System#nanoTime}, or zero between two calls. */
 	private final AtomicLong since = new AtomicLong();
+
+	private volatile boolean waitingForNode;
+
+	/** Waits for the node's storage or state. For the subscription's thread. */
+	<R extends @Nullable Object> R awaitNode(Supplier<R> read) {
+		this.waitingForNode = true;
+		try {
+			return read.get();
+		}
+		finally {
+			this.waitingForNode = false;
+		}
+	}
+
+	boolean isWaitingForNode() {
+		return this.waitingForNode;
+	}
 
 	/** Makes a call. For the subscription's thread. */
 	<E> void make(Consumer<? super E> call, E argument) {

@@ -2,7 +2,9 @@ package io.omnipaxos.node.internal.follow;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.LogEntry;
@@ -13,11 +15,11 @@ import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.SnapshotInput;
 import io.omnipaxos.core.storage.StorageUnavailableException;
-import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.internal.follow.SubscriptionFeed.Step;
 import io.omnipaxos.node.internal.log.PatientLog;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.support.internal.copy.Ancestry;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,14 +34,9 @@ final class Delivery<T> {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogSubscription.class);
 
-	private static final long PIECE_BYTES = 1 << 20;
-
-	/** Keeps the turns of a watch short, and the memory of many watches small. */
-	private static final long PIECE_BYTES_OF_WATCH = 64 << 10;
-
 	private static final Duration RETRY = Duration.ofSeconds(1);
 
-	private final LogListener<T> target;
+	private final ListenerProfile<T> profile;
 
 	private final RetryingListener<T> listener;
 
@@ -49,14 +46,21 @@ final class Delivery<T> {
 
 	private final Supplier<ReplicaView> view;
 
+	private final StorageAccess access;
+
 	private volatile long position;
+
+	/** Whether the log has shown that it contains the first position. */
+	private boolean proven;
 
 	private volatile boolean live;
 
-	Delivery(long from, LogListener<T> target, RetryingListener<T> listener, SubscriptionFeed feed, CurrentCall call,
-			Supplier<ReplicaView> view) {
+	Delivery(long from, ListenerProfile<T> profile, RetryingListener<T> listener, SubscriptionFeed feed,
+			CurrentCall call, Supplier<ReplicaView> view, StorageAccess access) {
 		this.position = from;
-		this.target = target;
+		this.profile = profile;
+		this.access = access;
+		this.proven = !profile.needsProof();
 		this.listener = listener;
 		this.feed = feed;
 		this.call = call;
@@ -74,47 +78,63 @@ final class Delivery<T> {
 		return this.live;
 	}
 
-	void take(Step step) {
+	boolean isProven() {
+		return this.proven;
+	}
+
+	/** Checks the first position of a watch, and returns false if that has to wait. */
+	boolean prove() {
+		Watch<T> entries = this.profile.entryWatch();
+		Boolean done = (entries != null) ? this.access.tryRun(() -> {
+			entries.prove(new History(this.view.get(), stored()));
+			return true;
+		}) : this.call.awaitNode(() -> {
+			Objects.requireNonNull(this.profile.eventWatch()).prove();
+			return true;
+		});
+		this.proven = done != null;
+		return this.proven;
+	}
+
+	/** Takes a step, and returns false if a watch has to wait for the storage. */
+	boolean take(Step step) {
 		// Only the listener or a query can have left the thread interrupted.
 		Thread.interrupted();
 		if (step instanceof Step.Recent recent) {
 			deliver(recent.from(), recent.entries());
 		}
 		else if (step instanceof Step.Stored stored) {
-			deliverStored(stored.to());
+			return skipEntries(stored.to()) || deliverStored(stored.to());
 		}
+		return true;
 	}
 
 	/** Returns the stored log, whose reads wait while the storage is unavailable. */
-	LogSource stored() {
+	private LogSource stored() {
 		return new PatientLog(this.view.get().stored(), this::pause);
 	}
 
-	private void deliverStored(long to) {
-		if (this.target instanceof StateFollower<T>) {
+	/** Moves a listener on that does not need the next entries, and returns if it did. */
+	private boolean skipEntries(long to) {
+		EventWatch<T> events = this.profile.eventWatch();
+		if (events != null) {
+			deliver(this.call.awaitNode(() -> events.next(to)));
+			return true;
+		}
+		if (this.profile.follower() != null) {
 			give(new LogEntry.Trimmed<>(to), to);
-			return;
+			return true;
 		}
-		if (this.target instanceof ResumingListener<T> resuming && skipToCheckpoint(resuming, to)) {
-			return;
-		}
-		List<Entry> entries = stored().entries(this.position, to,
-				(this.target instanceof Watch<T>) ? PIECE_BYTES_OF_WATCH : PIECE_BYTES);
-		if (entries.isEmpty()) {
-			deliverCompacted();
-		}
-		else {
-			deliver(this.position, entries);
-		}
+		Supplier<OptionalLong> checkpoint = this.profile.checkpoint();
+		return checkpoint != null && skipToCheckpoint(checkpoint, to);
 	}
 
-	/** Returns whether there were entries to skip. */
-	private boolean skipToCheckpoint(ResumingListener<T> resuming, long to) {
-		if (resuming.checkpoint().get().isEmpty()) {
+	private boolean skipToCheckpoint(Supplier<OptionalLong> checkpoint, long to) {
+		if (checkpoint.get().isEmpty()) {
 			// The listener reads and checks its checkpoint in its first call.
 			give(new LogEntry.Trimmed<>(this.position), this.position);
 		}
-		long end = Math.min(to, resuming.checkpoint().get().orElse(0));
+		long end = Math.min(to, checkpoint.get().orElse(0));
 		boolean skips = end > this.position;
 		if (skips) {
 			give(new LogEntry.Trimmed<>(end), end);
@@ -122,21 +142,44 @@ final class Delivery<T> {
 		return skips;
 	}
 
-	private void deliverCompacted() {
+	private void deliver(EventWatch.Piece piece) {
+		for (Runnable event : piece.calls()) {
+			if (!this.listener.give(Runnable::run, event, this.position)) {
+				return;
+			}
+		}
+		pass(piece.end());
+	}
+
+	private boolean deliverStored(long to) {
+		List<Entry> entries = this.access.tryRun(() -> stored().entries(this.position, to, this.profile.pieceBytes()));
+		if (entries == null) {
+			return false;
+		}
+		if (entries.isEmpty()) {
+			return deliverCompacted();
+		}
+		deliver(this.position, entries);
+		return true;
+	}
+
+	private boolean deliverCompacted() {
 		LogReader compacted = new LogReader(stored(), this.view.get()::indexes);
 		Optional<SnapshotInput> snapshot = compacted.openSnapshot(this.position);
-		if (this.target instanceof PieceListener<T> state && snapshot.isPresent()) {
+		PieceListener<T> state = this.profile.state();
+		if (state != null && snapshot.isPresent()) {
 			deliver(snapshot.get(), state);
-			return;
+			return true;
 		}
-		LogEntry<Payload> entry = compacted.read(this.position)
-			.orElseThrow(() -> new IllegalStateException("There is no entry " + this.position));
+		LogEntry<Payload> entry = this.access.tryRun(() -> compacted.read(this.position)
+			.orElseThrow(() -> new IllegalStateException("There is no entry " + this.position)));
 		if (entry instanceof LogEntry.Trimmed<Payload> trimmed) {
 			giveCompacted(trimmed, trimmed.index());
 		}
 		else if (entry instanceof LogEntry.Snapshotted<Payload> snapshotted) {
 			giveCompacted(snapshotted, snapshotted.index());
 		}
+		return entry != null;
 	}
 
 	private void deliver(SnapshotInput snapshot, PieceListener<?> reader) {
@@ -172,7 +215,8 @@ final class Delivery<T> {
 			}
 		}
 		finally {
-			if (this.target instanceof PieceListener<T> state) {
+			PieceListener<T> state = this.profile.state();
+			if (state != null) {
 				this.call.make(state::pieceTaken, this.position);
 			}
 		}
@@ -182,8 +226,7 @@ final class Delivery<T> {
 		logger.warn("Log {}: the entries from index {} on can't be read, which is tried again: {}",
 				this.view.get().log(), this.position, reason.getMessage());
 		// No caller may conclude from an answer that the position of a watch is accepted.
-		boolean unproven = this.target instanceof Watch<T> watch && !watch.isProven();
-		this.feed.pause(RETRY, unproven ? -1 : this.position);
+		this.feed.pause(RETRY, this.proven ? this.position : -1);
 		RuntimeException end = this.feed.ended();
 		if (end != null) {
 			throw end;
@@ -203,7 +246,8 @@ final class Delivery<T> {
 	}
 
 	private void name(long next, ProposalId last) {
-		if (this.target instanceof Watch<T> watch) {
+		Watch<T> watch = this.profile.entryWatch();
+		if (watch != null) {
 			watch.leadsTo(new Position(next, this.view.get().lineage().log(), last));
 		}
 	}
@@ -217,6 +261,17 @@ final class Delivery<T> {
 	private void pass(long next) {
 		this.position = next;
 		this.feed.answerReached(next);
+	}
+
+	/** Runs the reads of the storage. */
+	interface StorageAccess {
+
+		/** For a listener with its own thread. */
+		StorageAccess DIRECT = Supplier::get;
+
+		/** Returns the result, or {@code null} if the listener is woken to try again. */
+		<R> @Nullable R tryRun(Supplier<R> read);
+
 	}
 
 }

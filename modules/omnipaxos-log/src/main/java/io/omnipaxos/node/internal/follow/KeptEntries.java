@@ -1,9 +1,9 @@
 package io.omnipaxos.node.internal.follow;
 
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,10 +26,9 @@ final class KeptEntries {
 
 	private volatile boolean tooFarBehind;
 
-	KeptEntries(Subscription subscription, LogListener<?> listener) {
+	KeptEntries(Subscription subscription, ListenerProfile<?> profile) {
 		this.subscription = subscription;
-		this.checkpoint = (listener instanceof ResumingListener<?> resuming) ? resuming.checkpoint()
-				: () -> OptionalLong.of(0);
+		this.checkpoint = Objects.requireNonNullElse(profile.checkpoint(), () -> OptionalLong.of(0));
 	}
 
 	/**

@@ -18,14 +18,13 @@ import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.UnknownPositionException;
+import io.omnipaxos.node.internal.follow.Delivery.StorageAccess;
 import io.omnipaxos.node.internal.follow.RetryingListener.HoldUp;
 import io.omnipaxos.node.internal.follow.SubscriptionFeed.Step;
 import io.omnipaxos.node.internal.log.DecidedTap;
@@ -61,19 +60,13 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final RetryingListener<T> listener;
 
-	/** The listener if it is a state, or {@code null}. */
-	private final @Nullable PieceListener<T> state;
-
-	/** Whether the listener follows the state of the log. */
-	private final boolean followingState;
+	private final ListenerProfile<T> profile;
 
 	/**
 	 * Whether the application answers from this listener. Its report outlives the
 	 * subscription.
 	 */
 	private final AtomicBoolean queried = new AtomicBoolean();
-
-	private final FollowOptions options;
 
 	private final CurrentCall call = new CurrentCall();
 
@@ -83,13 +76,11 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private final ListenerQueries queries;
 
-	private final boolean watch;
-
 	private final Delivery<T> delivery;
 
 	private final Carrier carrier;
 
-	private final SnapshotBudget snapshots;
+	private final WatchResources shared;
 
 	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
@@ -103,44 +94,35 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Why the listener receives nothing more, if it has failed. */
 	private volatile @Nullable HoldUp end;
 
-	/** It is {@code null} if the listener can't be a store. */
-	private final @Nullable ListenerIdentity identity;
-
 	/** The failed subscription of the same store, which this one has replaced. */
 	private volatile @Nullable ListenerReport predecessor;
 
 	private volatile long decidedAtStart = Long.MAX_VALUE;
 
 	/** Creates a subscription, which is to be started. */
-	LogSubscription(FollowedLog<T> log, long from, LogListener<T> listener, FollowOptions options, Standing standing,
-			WatchPool pool, SnapshotBudget snapshots) {
+	LogSubscription(FollowedLog<T> log, long from, ListenerProfile<T> profile, Standing standing,
+			WatchResources shared) {
 		this.log = log;
-		this.snapshots = snapshots;
+		this.shared = shared;
 		this.from = from;
 		this.standing = standing;
-		this.queried.set(options.isState());
-		this.options = options;
-		this.kept = new KeptEntries(this, listener);
-		this.state = (listener instanceof PieceListener<T> pieces) ? pieces : null;
-		this.followingState = listener instanceof StateFollower<T>;
-		this.identity = (this.followingState || options.isInBackground()) ? null
-				: new ListenerIdentity(options.name(), listener.getClass());
-		this.watch = listener instanceof Watch<T>;
-		if (listener instanceof Watch<T> watching) {
-			this.carrier = pool.carrier(() -> guarded(() -> turn(watching)), this.call, this.finished);
+		this.profile = profile;
+		this.queried.set(profile.options().isState());
+		this.kept = new KeptEntries(this, profile);
+		if (profile.isWatch()) {
+			this.carrier = shared.pool().carrier(() -> guarded(this::turn), this.call, this.finished);
 			this.feed = SubscriptionFeed.ofWatch(this.carrier::wake);
 		}
 		else {
 			Thread thread = log.threads().newThread(() -> guarded(this::follow));
 			thread.setName("omnipaxos-follow-" + log.name());
 			this.carrier = new Carrier.OwnThread(thread);
-			this.feed = this.followingState ? SubscriptionFeed.ofEvents()
-					: SubscriptionFeed.ofEntries((this.state != null) ? this.state::isAwaited : () -> true);
+			this.feed = profile.ownFeed();
 		}
-		this.listener = new RetryingListener<>(log.name(), log.mapper(), listener,
-				Subscriptions.named(options, listener), this.feed, this.call,
+		this.listener = new RetryingListener<>(log.name(), log.mapper(), profile, this.feed, this.call,
 				() -> view().status().connectivity().leader());
-		this.delivery = new Delivery<>(from, listener, this.listener, this.feed, this.call, this::view);
+		this.delivery = new Delivery<>(from, profile, this.listener, this.feed, this.call, this::view,
+				profile.isWatch() ? this::readInTurn : StorageAccess.DIRECT);
 		this.queries = new ListenerQueries(this.feed, this.carrier, this.call);
 	}
 
@@ -159,8 +141,9 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		this.decidedAtStart = view.indexes().decided();
 		decided(this.decidedAtStart);
-		if (this.state != null) {
-			this.state.begin(this);
+		PieceListener<T> state = this.profile.state();
+		if (state != null) {
+			state.begin(this);
 		}
 		this.carrier.start();
 	}
@@ -177,7 +160,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns whether the listener wants an index that this node has not reached. */
 	boolean isAheadOf(ReplicaView view) {
-		return !this.followingState && this.from > view.indexes().decided();
+		return this.profile.presumedLength(this.from) > view.indexes().decided();
 	}
 
 	/** Takes the length that the log had at some time after the subscription began. */
@@ -185,10 +168,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.kept.logHas(length);
 		this.caughtUp = true;
 		this.carrier.wake();
-		if (this.from > length && !this.watch) {
+		if (this.from > length && !isWatch()) {
 			logger
 				.warn("{} follows from index {}, but the log has only {} entries, so it will skip the next {}. If that"
-						+ " index was stored before a restore or an empty start, it is wrong. Use watch() with a stored"
+						+ " index was stored before a restore or an empty start, it is wrong. Use a watch with a stored"
 						+ " position, which notices that", this, this.from, length, this.from - length);
 		}
 	}
@@ -197,7 +180,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	 * Takes all steps on the subscription's own thread, so that none is due afterwards.
 	 */
 	private boolean follow() {
-		if (this.followingState) {
+		if (followsState()) {
 			this.listener.deliver(new LogEntry.Trimmed<>(0), position());
 		}
 		while (!isClosed()) {
@@ -209,26 +192,28 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	}
 
 	/** Takes one step of a watch, and returns whether another one is due. */
-	private boolean turn(Watch<T> watching) {
-		if (!watching.isProven()) {
-			if (isClosed() || (!this.caughtUp && isAheadOf(view()))) {
+	private boolean turn() {
+		if (!this.delivery.isProven()) {
+			if (isClosed() || (!this.caughtUp && isAheadOf(view())) || !this.delivery.prove()) {
 				return false;
 			}
-			watching.prove(new History(view(), this.delivery.stored()));
 		}
 		this.feed.answerReached(position());
 		Step step = this.feed.poll(position());
 		return (step == null || tryTake(step)) && this.feed.hasStep(position());
 	}
 
-	/** A watch with retries is outside the budget, which it could hold for hours. */
+	/** Returns false if the watch is woken when it may try again. */
 	private boolean tryTake(Step step) {
 		LogIndexes indexes = view().indexes();
-		if (this.options.firstPause() == null && step instanceof Step.Stored && position() < indexes.compacted()) {
-			return this.snapshots.tryRun(this.carrier, indexes.snapshotSize(), () -> this.delivery.take(step));
+		if (this.profile.needsSnapshotBudget() && step instanceof Step.Stored && position() < indexes.compacted()) {
+			return this.shared.snapshots().tryRun(this.carrier, indexes.snapshotSize(), () -> this.delivery.take(step));
 		}
-		this.delivery.take(step);
-		return true;
+		return this.delivery.take(step);
+	}
+
+	private <R> @Nullable R readInTurn(Supplier<R> read) {
+		return this.call.<@Nullable R>awaitNode(() -> this.shared.reads().tryRun(this.carrier, read));
 	}
 
 	/** Takes steps, and finishes the subscription if it has failed or ended. */
@@ -279,7 +264,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private void tell(Throwable cause) {
 		boolean ofClient = cause instanceof UncheckedIOException || cause instanceof UnknownPositionException;
-		if (this.watch && this.standing == Standing.GUEST && ofClient) {
+		if (isWatch() && this.standing == Standing.GUEST && ofClient) {
 			logger.info("{} has ended: {}", this, LogLines.escape(describe(cause)));
 		}
 		else if (isClosed()) {
@@ -297,7 +282,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	private void finish(RuntimeException reason) {
 		this.feed.end(reason);
-		this.snapshots.forget(this.carrier);
+		this.shared.snapshots().forget(this.carrier);
 		this.feed.failWaiters(Objects.requireNonNull(this.feed.ended()));
 		this.log.onEnd().accept(this);
 		failure().ifPresentOrElse(this.finished::completeExceptionally, () -> this.finished.complete(null));
@@ -315,8 +300,12 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	@Override
 	public void decided(long from, List<Entry> entries, long bytes) {
 		this.lateness.decided(from + entries.size());
-		if (!this.followingState) {
+		if (!this.profile.readsEvents()) {
 			this.feed.offer(new Step.Recent(from, entries, bytes));
+		}
+		else if (isWatch()) {
+			// It waits for the state itself, whose thread could not wake thousands.
+			this.feed.offerDecided(from + entries.size(), true);
 		}
 	}
 
@@ -328,9 +317,12 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** The state of the log has applied all entries before an index. */
 	void applied(long index, boolean urgent) {
-		if (this.followingState) {
-			this.feed.offerDecided(index, urgent);
-		}
+		this.feed.offerDecided(index, urgent);
+	}
+
+	/** Returns whether the state has to report what it has applied. */
+	boolean followsState() {
+		return this.profile.follower() != null;
 	}
 
 	@Override
@@ -357,7 +349,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		HoldUp holdUp = (failed != null) ? failed : this.listener.holdUp();
 		ReplicaView view = this.source;
 		// An effect waits on this thread while another node runs it.
-		if (holdUp.reason() == null && view != null && !this.followingState) {
+		if (holdUp.reason() == null && view != null && !followsState()) {
 			holdUp = this.call.holdUp(position(), view.tolerance());
 		}
 		long decided = (view != null) ? view.indexes().decided() : 0;
@@ -415,7 +407,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns the first index to keep for the listener, or {@link Long#MAX_VALUE}. */
 	long keptFrom(long decided, long limit) {
-		return this.options.isKeepingEntries() ? this.kept.from(decided, limit) : Long.MAX_VALUE;
+		return this.profile.options().isKeepingEntries() ? this.kept.from(decided, limit) : Long.MAX_VALUE;
 	}
 
 	String name() {
@@ -445,19 +437,24 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	ListenerReport report() {
 		SubscriptionStatus status = status();
-		boolean declaredState = this.options.isState();
+		boolean declaredState = this.profile.options().isState();
 		long replayed = this.delivery.isLive() ? Long.MAX_VALUE : status.position();
 		ListenerReport before = this.predecessor;
 		if (before != null) {
 			declaredState |= before.declaredState();
 			replayed = Math.max(replayed, before.replayed());
 		}
-		return new ListenerReport(status, this.standing, this.identity, declaredState, replays(), replayed,
+		return new ListenerReport(status, this.standing, this.profile.identity(), declaredState, replays(), replayed,
 				this.end != null, this.queried::get);
 	}
 
+	/** Returns whether it is a watch, of which a node may have thousands. */
+	public boolean isOneOfMany() {
+		return isWatch() && this.standing != Standing.STATE;
+	}
+
 	boolean isWatch() {
-		return this.watch;
+		return this.profile.isWatch();
 	}
 
 	/** Returns whether the listener would need the whole log again after a restart. */
@@ -467,7 +464,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	}
 
 	boolean isInBackground() {
-		return this.options.isInBackground();
+		return this.profile.options().isInBackground();
 	}
 
 	/** Returns why the next entry has been unreadable for a time, or {@code null}. */
@@ -477,7 +474,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Others may rely on what the state does. */
 	boolean isPausable() {
-		return this.state == null;
+		return this.profile.state() == null;
 	}
 
 	/** Pauses or resumes the subscription. */

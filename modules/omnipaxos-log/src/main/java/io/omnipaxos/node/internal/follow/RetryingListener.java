@@ -13,7 +13,6 @@ import io.omnipaxos.node.AttemptsExhaustedException;
 import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.EntryUnreadableException;
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogListener;
 import io.omnipaxos.node.SubscriptionEndedException;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.objects.internal.json.JsonFailures;
@@ -43,7 +42,7 @@ final class RetryingListener<T> {
 
 	private final Function<LogEntry<Payload>, LogEntry<T>> mapper;
 
-	private final LogListener<T> listener;
+	private final ListenerProfile<T> profile;
 
 	/** One object for all entries. */
 	private final Consumer<LogEntry<T>> onEntry;
@@ -69,13 +68,14 @@ final class RetryingListener<T> {
 	/** Why the subscription is stopped until an operator resumes it. */
 	private volatile @Nullable HoldUp paused;
 
-	RetryingListener(String log, Function<LogEntry<Payload>, LogEntry<T>> mapper, LogListener<T> listener,
-			FollowOptions options, SubscriptionFeed feed, CurrentCall current, BooleanSupplier hasLeader) {
+	RetryingListener(String log, Function<LogEntry<Payload>, LogEntry<T>> mapper, ListenerProfile<T> profile,
+			SubscriptionFeed feed, CurrentCall current, BooleanSupplier hasLeader) {
+		FollowOptions options = Subscriptions.named(profile.options(), profile.listener());
 		this.name = Objects.requireNonNull(options.name());
 		this.log = log;
 		this.mapper = mapper;
-		this.listener = listener;
-		this.onEntry = listener::onEntry;
+		this.profile = profile;
+		this.onEntry = profile.listener()::onEntry;
 		this.options = options;
 		this.pauses = new Backoff(Objects.requireNonNullElse(options.firstPause(), Duration.ZERO),
 				options.longestPause());
@@ -161,8 +161,7 @@ final class RetryingListener<T> {
 			}
 			// Other languages also throw checked exceptions.
 			catch (Exception ex) {
-				attempts = (this.listener instanceof StateFollower<T> follower) ? follower.attempts(attempts)
-						: attempts + 1;
+				attempts = this.profile.attemptsAfter(attempts);
 				if (pause == null && attempts == 0) {
 					pause = UNREADABLE.first();
 				}

@@ -2,6 +2,7 @@ package io.omnipaxos.node.internal.follow;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits the copies of a log's snapshot that watches hold at once. They can't share one,
@@ -20,15 +21,14 @@ final class SnapshotBudget {
 	 * Runs a delivery if its snapshot fits, or is the only one. Otherwise, the watch is
 	 * woken when another delivery ends.
 	 * @param bytes stored size of the snapshot
-	 * @return whether the delivery has run
+	 * @return whether the delivery has run, and has returned true
 	 */
-	boolean tryRun(Carrier watch, long bytes, Runnable delivery) {
+	boolean tryRun(Carrier watch, long bytes, BooleanSupplier delivery) {
 		if (!acquire(watch, bytes)) {
 			return false;
 		}
 		try {
-			delivery.run();
-			return true;
+			return delivery.getAsBoolean();
 		}
 		finally {
 			release(bytes);

@@ -59,9 +59,10 @@ public final class Subscriptions<T> {
 
 	private final LengthCheck lengthCheck = new LengthCheck();
 
-	private final WatchPool pool;
+	private volatile WatchResources shared;
 
-	private final SnapshotBudget snapshots = new SnapshotBudget();
+	/** The open subscriptions that the state has to wake. */
+	private final List<LogSubscription<T>> followersOfState = new CopyOnWriteArrayList<>();
 
 	/** The thread that starts the application. */
 	private final Thread main = Thread.currentThread();
@@ -81,7 +82,12 @@ public final class Subscriptions<T> {
 	private volatile BooleanSupplier settingUp = () -> false;
 
 	public Subscriptions(String log) {
-		this.pool = new WatchPool(log);
+		this.shared = new WatchResources(new WatchPool(log), new SnapshotBudget(), new WatchReads());
+	}
+
+	/** Lets later watches take turns at the storage with those of other logs. */
+	public void share(WatchReads reads) {
+		this.shared = new WatchResources(this.shared.pool(), this.shared.snapshots(), reads);
 	}
 
 	/** Names a subscription after the class of its listener, unless it has a name. */
@@ -99,8 +105,9 @@ public final class Subscriptions<T> {
 	/** Adds a subscription, which is to be started. */
 	public synchronized LogSubscription<T> add(FollowedLog<T> log, long from, LogListener<T> listener,
 			FollowOptions options) {
-		LogSubscription<T> subscription = new LogSubscription<>(log, from, listener, options,
-				standingOf(from, listener, options), this.pool, this.snapshots);
+		ListenerProfile<T> profile = ListenerProfile.of(listener, options);
+		Standing standing = profile.standing(from, Thread.currentThread() == this.main, this.ready, this.settingUp);
+		LogSubscription<T> subscription = new LogSubscription<>(log, from, profile, standing, this.shared);
 		if (this.keepingHistory == null && options.isKeepingHistory()) {
 			this.historyKeptLate = this.ready;
 			this.keepingHistory = subscription.name();
@@ -110,6 +117,9 @@ public final class Subscriptions<T> {
 		}
 		Object replaced = this.succession.added(subscription, this.open);
 		this.open.add(subscription);
+		if (subscription.followsState()) {
+			this.followersOfState.add(subscription);
+		}
 		this.names.merge(subscription.name(), 1, Integer::sum);
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
 		ListenerReport last = (replaced != null) ? this.failed.remove(replaced) : null;
@@ -117,23 +127,6 @@ public final class Subscriptions<T> {
 			reportEnds(Set.of(last.status().name()));
 		}
 		return subscription;
-	}
-
-	/**
-	 * The web server takes requests before the application is ready, so only the thread
-	 * tells the application's own listeners from those of its first clients.
-	 */
-	private Standing standingOf(long from, LogListener<T> listener, FollowOptions options) {
-		boolean byMain = Thread.currentThread() == this.main;
-		if (options.isState() || (byMain && !this.ready && from == 0 && !options.isInBackground())) {
-			return Standing.STATE;
-		}
-		boolean ofLibrary = listener instanceof StateFollower<T> || listener instanceof PieceListener<T>;
-		boolean mayBeOfClient = listener instanceof Watch<T> || (this.ready && !ofLibrary);
-		if (!mayBeOfClient || byMain || this.settingUp.getAsBoolean()) {
-			return Standing.SERVICE;
-		}
-		return (listener instanceof Watch<T>) ? Standing.GUEST : Standing.TASK;
 	}
 
 	/** The application has finished its start. */
@@ -229,7 +222,7 @@ public final class Subscriptions<T> {
 	 * then
 	 */
 	public void applied(long index, boolean urgent) {
-		this.open.forEach((subscription) -> subscription.applied(index, urgent));
+		this.followersOfState.forEach((subscription) -> subscription.applied(index, urgent));
 	}
 
 	/** Reports the name of each current and future subscription to an observer. */
@@ -282,6 +275,7 @@ public final class Subscriptions<T> {
 		Optional.ofNullable(this.succession.reopened(subscription))
 			.ifPresent((vacancy) -> remember(vacancy.key(), vacancy.report()));
 		this.lengthCheck.remove(subscription);
+		this.followersOfState.remove(subscription);
 		if (this.open.remove(subscription)) {
 			this.names.computeIfPresent(subscription.name(), (name, count) -> (count > 1) ? count - 1 : null);
 		}

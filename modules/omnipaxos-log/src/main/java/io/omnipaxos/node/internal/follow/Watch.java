@@ -19,10 +19,8 @@ public final class Watch<T> implements LogListener<T> {
 
 	private final Watcher<T> watcher;
 
-	private final long from;
-
-	/** The first position, until the log has shown that it contains it. */
-	private @Nullable Position unproven;
+	/** It is {@code null} at the start of the log. */
+	private final @Nullable Position first;
 
 	private String next = "";
 
@@ -32,29 +30,27 @@ public final class Watch<T> implements LogListener<T> {
 	 */
 	public Watch(@Nullable String position, Watcher<T> watcher) {
 		this.watcher = watcher;
-		this.unproven = Position.parse(position);
-		this.from = (this.unproven != null) ? this.unproven.index() : 0;
+		this.first = Position.parse(position);
 	}
 
 	/** Returns the first index that the watcher wants. */
 	public long from() {
-		return this.from;
+		return (this.first != null) ? this.first.index() : 0;
 	}
 
-	boolean isProven() {
-		return this.unproven == null;
+	boolean hasPosition() {
+		return this.first != null;
 	}
 
 	/** Checks the first position, on a node that has reached it or the end of the log. */
 	void prove(History history) {
-		if (this.unproven != null && !history.contains(this.unproven)) {
+		if (this.first != null && !history.contains(this.first)) {
 			throw new UnknownPositionException(
 					("Log %s does not have the history of the position %s. The log was restored"
 							+ " from a backup, has lost entries or started empty, or the position is of another log. Discard"
 							+ " what was derived from it, and watch from an empty position")
-						.formatted(history.view().log(), this.unproven));
+						.formatted(history.view().log(), this.first));
 		}
-		this.unproven = null;
 	}
 
 	/** Sets the position after the next element. */

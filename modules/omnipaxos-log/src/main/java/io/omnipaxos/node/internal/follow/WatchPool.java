@@ -38,7 +38,11 @@ final class WatchPool {
 	 */
 	private static final Duration SLOW = Duration.ofMillis(20);
 
-	private final int processors = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+	/** Time for which added threads stay, in case their watchers block again. */
+	private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	/** A second thread continues while one reads the storage. */
+	private final int processors = Math.min(MAX_THREADS, Math.max(2, Runtime.getRuntime().availableProcessors()));
 
 	private final ThreadPoolExecutor threads;
 
@@ -47,6 +51,13 @@ final class WatchPool {
 	private final AtomicBoolean supervised = new AtomicBoolean();
 
 	private final Set<Member> running = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The most threads that were wanted since {@link #countedFrom}. For the supervisor.
+	 */
+	private int peak;
+
+	private long countedFrom = System.nanoTime();
 
 	WatchPool(String log) {
 		this.threads = Pools.limited(MAX_THREADS, DaemonThread.detached("omnipaxos-watch-" + log));
@@ -86,9 +97,12 @@ final class WatchPool {
 	}
 
 	private void resize() {
-		int wanted = this.processors + this.running.stream().mapToInt(Member::replacements).sum();
+		int wanted = Math.min(this.processors + this.running.stream().mapToInt(Member::replacements).sum(),
+				MAX_THREADS);
 		try {
-			this.threads.setCorePoolSize(Math.min(wanted, MAX_THREADS));
+			this.threads.setMaximumPoolSize(Math.max(wanted, this.threads.getMaximumPoolSize()));
+			this.threads.setCorePoolSize(wanted);
+			endSurplus(wanted);
 			if (!this.threads.getQueue().isEmpty()) {
 				this.threads.prestartAllCoreThreads();
 			}
@@ -97,6 +111,16 @@ final class WatchPool {
 		catch (OutOfMemoryError ex) {
 			logger.warn("Watches wait, because no thread can be started at the moment: {}", ex.getMessage());
 			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+		}
+	}
+
+	/** Threads take turns at the queue, so none of a busy pool is ever idle for long. */
+	private void endSurplus(int wanted) {
+		this.peak = Math.max(this.peak, wanted);
+		if (System.nanoTime() - this.countedFrom > KEEP_NANOS) {
+			this.threads.setMaximumPoolSize(this.peak);
+			this.peak = 0;
+			this.countedFrom = System.nanoTime();
 		}
 	}
 
@@ -159,9 +183,13 @@ final class WatchPool {
 		/**
 		 * Returns how many threads to add for this turn. A waiting thread counts twice,
 		 * so that the pool soon gets past many watchers that block together. One that may
-		 * only lack a processor counts once.
+		 * only lack a processor counts once. Further threads would not make the node's
+		 * storage or state faster.
 		 */
 		int replacements() {
+			if (this.call.isWaitingForNode()) {
+				return 0;
+			}
 			Thread current = this.thread;
 			boolean lasting = this.seen;
 			this.seen = true;

@@ -2,7 +2,6 @@ package io.omnipaxos.node.internal.log;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -13,7 +12,6 @@ import io.omnipaxos.core.Notice;
 import io.omnipaxos.core.ReplicaStatus;
 import io.omnipaxos.core.TakeOver;
 import io.omnipaxos.core.model.Ballot;
-import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.ReplicaStoppedException;
@@ -28,16 +26,13 @@ public final class ReplicaEvents {
 
 	private static final Logger logger = LoggerFactory.getLogger(ReplicaEvents.class);
 
-	/** Up to this number, the log's thread wakes listeners itself, which is faster. */
-	private static final int FEW = 4;
-
 	private final String log;
 
 	private final List<NodeListener> listeners;
 
-	private final List<DecidedTap> taps = new CopyOnWriteArrayList<>();
+	private final Taps taps;
 
-	private final DecidedRelay relay;
+	private final Taps watches;
 
 	/** Time of the last log line about invalid messages. For the replica's thread. */
 	private final Repetitions repetitions = new Repetitions();
@@ -58,7 +53,8 @@ public final class ReplicaEvents {
 			Supplier<Map<NodeId, String>> names) {
 		this.log = log;
 		this.names = names;
-		this.relay = new DecidedRelay(this.taps, "omnipaxos-listeners-%s".formatted(log));
+		this.taps = new Taps("omnipaxos-listeners-%s".formatted(log));
+		this.watches = new Taps("omnipaxos-watchers-%s".formatted(log));
 		this.forgetfulTrim = forgetfulTrim;
 		this.listeners = List.copyOf(listeners);
 	}
@@ -77,8 +73,14 @@ public final class ReplicaEvents {
 		this.taps.add(tap);
 	}
 
+	/** Adds one of the many taps for which the node's own must not wait. */
+	public void addWatch(DecidedTap tap) {
+		this.watches.add(tap);
+	}
+
 	public void remove(DecidedTap tap) {
 		this.taps.remove(tap);
+		this.watches.remove(tap);
 	}
 
 	/**
@@ -96,10 +98,11 @@ public final class ReplicaEvents {
 
 	void tell(Notice notice) {
 		if (notice instanceof Notice.Decided decided) {
-			tapDecided(decided);
+			this.taps.decided(decided.from(), decided.entries());
+			this.watches.decided(decided.from(), decided.entries());
 		}
 		else if (notice instanceof Notice.SnapshotInstalled installed) {
-			this.taps.forEach((tap) -> tap.decided(installed.snapshot().index()));
+			forEachTap((tap) -> tap.decided(installed.snapshot().index()));
 		}
 		else if (notice instanceof Notice.LeaderChanged change) {
 			NodeId leader = change.leader();
@@ -111,7 +114,7 @@ public final class ReplicaEvents {
 		else if (notice instanceof Notice.Stopped stopped) {
 			logger.info("Log {}: the configuration was ended by {}, the next one is {}", this.log,
 					stopped.stopSign().id(), stopped.stopSign().next());
-			this.taps.forEach((tap) -> tap.sealed(stopped.index() + 1));
+			forEachTap((tap) -> tap.sealed(stopped.index() + 1));
 			tellListeners((listener) -> listener.configurationStopped(this.log, stopped));
 		}
 		else if (notice instanceof Notice.MembersChanged change) {
@@ -204,23 +207,17 @@ public final class ReplicaEvents {
 	}
 
 	void stopped(ReplicaStoppedException reason) {
-		this.taps.forEach((tap) -> tap.stopped(reason));
+		forEachTap((tap) -> tap.stopped(reason));
 	}
 
 	void closeTaps() {
-		this.relay.stop();
-		this.taps.forEach(DecidedTap::close);
+		this.taps.close();
+		this.watches.close();
 	}
 
-	private void tapDecided(Notice.Decided decided) {
-		if (this.taps.isEmpty()) {
-			return;
-		}
-		long bytes = Entry.sizeOf(decided.entries());
-		boolean many = this.taps.size() > FEW || this.relay.isWorking();
-		if (!many || !this.relay.offer(decided.from(), decided.entries(), bytes)) {
-			this.taps.forEach((tap) -> tap.decided(decided.from(), decided.entries(), bytes));
-		}
+	private void forEachTap(Consumer<DecidedTap> action) {
+		this.taps.forEach(action);
+		this.watches.forEach(action);
 	}
 
 	private void tellListeners(Consumer<NodeListener> event) {

@@ -188,7 +188,12 @@ public final class DefaultReplicatedLog<T>
 
 	private void start(LogSubscription<T> subscription, Replica running) {
 		if (!subscription.isClosed()) {
-			running.events().add(subscription);
+			if (subscription.isOneOfMany()) {
+				running.events().addWatch(subscription);
+			}
+			else {
+				running.events().add(subscription);
+			}
 			this.subscriptions.start(subscription, running.view());
 		}
 	}

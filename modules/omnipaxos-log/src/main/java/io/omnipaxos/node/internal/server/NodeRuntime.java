@@ -29,6 +29,7 @@ import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.follow.WatchReads;
 import io.omnipaxos.node.internal.log.ForgetfulTrim;
 import io.omnipaxos.node.internal.log.Outbound;
 import io.omnipaxos.node.internal.log.Pulse;
@@ -150,6 +151,8 @@ public final class NodeRuntime implements TransportHandler {
 		this.stateRules = new StateRules(snapshotEvery);
 		this.formatLevel = formatLevel;
 		logs.forEach((log) -> log.shares(this.stateRules.room(), formatLevel));
+		WatchReads reads = new WatchReads();
+		logs.forEach((log) -> log.followers().share(reads));
 		this.keepForListeners = keepForListeners;
 		this.voters = voters;
 		this.fixedVoters = fixedVoters;

@@ -24,7 +24,8 @@ class KeptEntriesTests {
 				throw new IllegalStateException("The database is down");
 			};
 			try (Subscription subscription = log.follow(0, failing, FollowOptions.DEFAULT.retrying())) {
-				KeptEntries kept = new KeptEntries(subscription, Subscriptions.resuming(failing, OptionalLong::empty));
+				KeptEntries kept = new KeptEntries(subscription, ListenerProfile
+					.of(Subscriptions.resuming(failing, OptionalLong::empty), FollowOptions.DEFAULT));
 				assertThat(kept.needsLength()).isFalse();
 
 				resultOf(log.append("order"));
