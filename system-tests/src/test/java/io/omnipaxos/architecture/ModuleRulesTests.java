@@ -196,7 +196,7 @@ class ModuleRulesTests {
 			.map((dependency) -> dependency.getTargetClass().getName())
 			.filter((name) -> name.contains(".internal.") && log.contain(name))
 			.map((name) -> name.replaceAll(".*\\.|\\$.*", ""))
-			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DefaultReplicatedLog",
+			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DefaultReplicatedLog", "EventWatch",
 					"HistoryLostException", "LogSubscription", "Participants", "PendingAppend", "PieceListener",
 					"Replica", "ReplicaView", "RequestGate", "Room", "Pieces", "StateFollower", "StateKeeper",
 					"Subscriptions", "WriteBarrier");

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -239,10 +240,44 @@ final class Events {
 			.orElse(null);
 	}
 
+	/** Returns the position after which all events of some types are kept. */
+	EventPosition endOfDropped(Predicate<String> types) {
+		return this.lastDropped.values()
+			.stream()
+			.filter((event) -> types.test(event.type()))
+			.map(EventPosition::after)
+			.reduce(EventPosition.before(this.known), BinaryOperator.maxBy(EventPosition.ORDER));
+	}
+
+	/**
+	 * Returns whether a watch of some types may continue at a position. One before
+	 * dropped events needs no proof, because its watcher is told that it has missed them.
+	 */
+	boolean leadThrough(EventPosition position, Predicate<String> types) {
+		int place = search(position);
+		if (place >= 0) {
+			return EventPosition.after(there().get(place)).equals(position);
+		}
+		EventPosition end = endOfDropped(types);
+		return end.isAfter(position) || end.equals(position)
+				|| this.lastDropped.values().stream().map(EventPosition::after).anyMatch(position::equals);
+	}
+
+	/** Returns some kept events after a position, of the commands before an index. */
+	List<Published> after(EventPosition position, long next, int most) {
+		int place = search(position);
+		int begin = Math.max((place >= 0) ? place + 1 : -place - 1, placeOf(this.first));
+		return List.copyOf(there().subList(begin, Math.max(begin, Math.min(begin + most, placeOf(next)))));
+	}
+
+	private int search(EventPosition position) {
+		return Collections.binarySearch(there(),
+				new Published(position.index(), position.number(), "", GONE.content(), 0, 0), BY_PLACE);
+	}
+
 	/** Returns the position of the first kept event from an index on. */
 	private int placeOf(long index) {
-		int place = Collections.binarySearch(there(), new Published(index, -1, "", GONE.content(), 0, 0), BY_PLACE);
-		return -place - 1;
+		return -search(new EventPosition(index, -1, 0)) - 1;
 	}
 
 	/**

@@ -22,6 +22,7 @@ import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.SubscriptionEndedException;
+import io.omnipaxos.node.Watcher;
 import io.omnipaxos.node.internal.follow.PieceListener;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.heap.Room;
@@ -456,6 +457,23 @@ final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
 		types.forEach(this.types.events()::checkWanted);
 		return this.log.follow(Math.max(from, 0), new EventFeed<>(this, this.types.events(), types, from, listener),
 				Subscriptions.named(options, listener));
+	}
+
+	@Override
+	public <E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher,
+			FollowOptions options) {
+		this.types.events().checkWanted(type);
+		EventPosition first = EventPosition.parse(position);
+		return this.log.follow(Math.max(first.index(), 0),
+				new EventCursor<>(this, this.types.events(), type, first, watcher),
+				Subscriptions.named(options.isState() ? options : options.inBackground(), watcher));
+	}
+
+	@Override
+	public CompletableFuture<String> eventPosition(Class<?> type, long index) {
+		this.types.events().checkWanted(type);
+		return at(index,
+				(machine) -> EventCursor.positionBefore(index, machine.events(), this.types.events(), type).toString());
 	}
 
 	@Override

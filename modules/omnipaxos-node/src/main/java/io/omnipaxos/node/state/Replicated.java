@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogSealedException;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.node.FollowOptions;
@@ -16,6 +17,8 @@ import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.UnknownPositionException;
+import io.omnipaxos.node.Watcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,6 +192,48 @@ public interface Replicated<S> {
 	 */
 	default <E> Subscription followEvents(Set<Class<? extends E>> types, long from, EventsListener<E> listener,
 			FollowOptions options) {
+		throw new UnsupportedOperationException("This state can't publish events");
+	}
+
+	/**
+	 * Passes the events after a position to a watcher, as {@link ReplicatedLog#watch}
+	 * does for entries, and with the same threads and failures. An event arrives as
+	 * {@link LogEntry.Decided}, with the index of its command. If the state has dropped
+	 * events that the watcher lacks, {@link LogEntry.Trimmed} arrives instead of them.
+	 * <p>
+	 * At an event that only a newer version of the application can read, the watch fails,
+	 * as if the watcher had thrown an exception.
+	 * @param type class or common supertype of the events
+	 * @param position text that a watcher of these events has received, on any node;
+	 * {@code null} or an empty text for the first event
+	 * @param watcher watcher, which must not change the events
+	 * @return subscription, which has to be closed when it is no longer needed. It fails
+	 * with {@link UnknownPositionException} if the position is of another history, as
+	 * after a restore
+	 * @throws IllegalArgumentException if the state has no events of that class, or the
+	 * text is no position
+	 */
+	default <E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher) {
+		return watchEvents(type, position, watcher, FollowOptions.DEFAULT);
+	}
+
+	/** Same as {@link #watchEvents(Class, String, Watcher)}, with options. */
+	default <E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher,
+			FollowOptions options) {
+		throw new UnsupportedOperationException("This state can't publish events");
+	}
+
+	/**
+	 * Returns the position from which a {@linkplain #watchEvents(Class, String, Watcher)
+	 * watch} begins at a command.
+	 * @param type class or common supertype of the events
+	 * @param index index of the first command whose events are wanted, such as the result
+	 * of a {@linkplain ReplicatedLog#readBarrier() read barrier}, or that of a
+	 * {@linkplain #copy() copy}
+	 * @return future of the position, once this node has applied all commands before it
+	 * @throws IllegalArgumentException if the state has no events of that class
+	 */
+	default CompletableFuture<String> eventPosition(Class<?> type, long index) {
 		throw new UnsupportedOperationException("This state can't publish events");
 	}
 
