@@ -41,7 +41,7 @@ class ChangesTests {
 					"data: {\"key\":\"streamed\",\"value\":2}", "id:" + this.log.position(index + 2));
 		}
 		await().until(() -> this.client.put("streamed", 3).isOk()
-				&& this.log.subscriptions().stream().noneMatch((status) -> status.name().equals("Changes")));
+				&& this.log.subscriptions().stream().noneMatch((status) -> status.name().equals("ChangeStream")));
 		assertThat(this.client.get("actuator/health").status()).isEqualTo(200);
 	}
 

@@ -1,0 +1,133 @@
+package io.omnipaxos.autoconfigure.stream;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import jakarta.servlet.http.HttpServletResponse;
+import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
+
+import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Writes a stream with WebFlux. A server may ask for many parts of the body in advance,
+ * but it only subscribes to one after it has sent the previous one. So that subscription
+ * is what makes the connection ready.
+ */
+final class ReactiveConnection implements Connection {
+
+	private static final boolean SERVLETS = ClassUtils.isPresent("jakarta.servlet.http.HttpServletResponse",
+			ReactiveConnection.class.getClassLoader());
+
+	private final ServerHttpResponse response;
+
+	/** Completes with what writes the response, at the first write or a refusal. */
+	private final CompletableFuture<Mono<Void>> answer = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> aborted = new CompletableFuture<>();
+
+	private final CompletableFuture<Listener> listener = new CompletableFuture<>();
+
+	private volatile @Nullable MonoSink<DataBuffer> next;
+
+	private volatile boolean over;
+
+	ReactiveConnection(ServerHttpResponse response) {
+		this.response = response;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	Mono<Void> start(Function<Connection, @Nullable Listener> opener) {
+		Optional.ofNullable(opener.apply(this)).ifPresent(this.listener::complete);
+		return Mono.fromFuture(this.answer, true)
+			.flatMap(Function.identity())
+			.or(Mono.fromFuture(this.aborted, true))
+			.doFinally((signal) -> {
+				this.over = true;
+				this.listener.thenAccept(Listener::onEnd);
+			});
+	}
+
+	@Override
+	public boolean isReady() {
+		return !this.answer.isDone() || this.next != null;
+	}
+
+	@Override
+	public void write(byte[] bytes) {
+		DataBuffer buffer = this.response.bufferFactory().wrap(bytes);
+		if (this.answer.isDone()) {
+			takeNext().success(buffer);
+			return;
+		}
+		Flux<Mono<DataBuffer>> rest = Flux.<Mono<DataBuffer>>generate((parts) -> parts.next(Mono.create(this::await)))
+			.takeWhile((part) -> !this.over);
+		this.answer
+			.complete(Mono.defer(() -> this.response.writeAndFlushWith(rest.startWith(List.of(Mono.just(buffer))))));
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void await(MonoSink<DataBuffer> part) {
+		if (this.over) {
+			part.success();
+			return;
+		}
+		this.next = part;
+		this.listener.thenAccept(Listener::onReady);
+	}
+
+	private MonoSink<DataBuffer> takeNext() {
+		MonoSink<DataBuffer> part = Objects.requireNonNull(this.next);
+		this.next = null;
+		return part;
+	}
+
+	@Override
+	public void close() {
+		this.over = true;
+		takeNext().success();
+	}
+
+	@Override
+	public void refuse(HttpStatus status, String reason) {
+		this.answer.complete(Mono.defer(() -> {
+			this.response.setStatusCode(status);
+			this.response.getHeaders().putAll(Connection.headersOf(status));
+			return this.response
+				.writeWith(Mono.just(this.response.bufferFactory().wrap(reason.getBytes(StandardCharsets.UTF_8))));
+		}));
+	}
+
+	/** Any server closes the socket after an error, but logs it. */
+	@Override
+	public void abort() {
+		if (this.over) {
+			return;
+		}
+		try {
+			Object own = ServerHttpResponseDecorator.getNativeResponse(this.response);
+			if (own instanceof Disposable ofNetty) {
+				ofNetty.dispose();
+			}
+			else if (!(SERVLETS && own instanceof HttpServletResponse servlet && Sockets.closeOfServlet(servlet))) {
+				this.aborted.completeExceptionally(new IOException("The client of a stream does not read"));
+			}
+		}
+		catch (IOException | IllegalArgumentException | IllegalStateException ex) {
+			this.aborted.completeExceptionally(ex);
+		}
+	}
+
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.omnipaxos.autoconfigure.stream;
+
+import org.jspecify.annotations.NullMarked;
