@@ -55,7 +55,8 @@ final class EtcdStoreClient implements StoreClient {
 
 					@Override
 					public void onNext(byte[] response) {
-						if (!created.complete(true)) {
+						created.complete(true);
+						for (int events = EtcdProtocol.eventsIn(response); events > 0; events--) {
 							changed.run();
 						}
 					}

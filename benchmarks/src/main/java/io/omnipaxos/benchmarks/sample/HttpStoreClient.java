@@ -12,11 +12,12 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.support.internal.threads.DaemonThread;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the sample, or of the {@link SqlStore}. It shares the processors with the
@@ -37,6 +38,9 @@ final class HttpStoreClient implements StoreClient {
 	private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 16);
 
 	private volatile boolean closed;
+
+	/** Only this stream is searched for IDs, which would cost too much for all. */
+	private volatile @Nullable SelectionKey first;
 
 	/**
 	 * Creates a client.
@@ -77,7 +81,8 @@ final class HttpStoreClient implements StoreClient {
 		SocketChannel stream = SocketChannel.open(new InetSocketAddress(this.key.getHost(), this.key.getPort()));
 		stream.write(StandardCharsets.US_ASCII
 			.encode("GET /changes HTTP/1.1\r\nHost: store\r\nLast-Event-ID: %s\r\n\r\n".formatted(this.lastId.get())));
-		stream.configureBlocking(false).register(this.streams, SelectionKey.OP_READ, changed);
+		SelectionKey added = stream.configureBlocking(false).register(this.streams, SelectionKey.OP_READ, changed);
+		this.first = Objects.requireNonNullElse(this.first, added);
 		this.streams.wakeup();
 	}
 
@@ -101,10 +106,17 @@ final class HttpStoreClient implements StoreClient {
 			if (length < 0) {
 				stream.channel().close();
 			}
-			Matcher event = END_OF_EVENT.matcher(StandardCharsets.US_ASCII.decode(this.buffer.flip()));
-			while (event.find()) {
-				this.lastId.set(event.group(1));
-				((Runnable) stream.attachment()).run();
+			this.buffer.flip();
+			// A read may end within an event, but each event has this byte once.
+			for (int i = 0; i < this.buffer.limit(); i++) {
+				if (this.buffer.get(i) == '}') {
+					((Runnable) stream.attachment()).run();
+				}
+			}
+			if (stream.equals(this.first)) {
+				END_OF_EVENT.matcher(StandardCharsets.US_ASCII.decode(this.buffer))
+					.results()
+					.forEach((event) -> this.lastId.set(event.group(1)));
 			}
 		}
 		catch (IOException ex) {

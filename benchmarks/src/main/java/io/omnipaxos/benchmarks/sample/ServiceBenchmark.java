@@ -1,6 +1,5 @@
 package io.omnipaxos.benchmarks.sample;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -10,9 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -20,19 +17,14 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures consistent SQL reads and the delay of watches, next to the reads and watches
- * of etcd. The clients are spread over three nodes, and the two systems take turns.
+ * Measures consistent SQL reads, next to the reads of etcd. The clients are spread over
+ * three nodes, and the two systems take turns.
  */
 public final class ServiceBenchmark {
 
 	private static final int ROUNDS = 3;
 
 	private static final int READERS = 64;
-
-	private static final int WATCHERS = 1000;
-
-	/** A round of watches has to end before the sample ends its streams. */
-	private static final int MAX_SECONDS = 30;
 
 	private final int seconds;
 
@@ -49,9 +41,8 @@ public final class ServiceBenchmark {
 	 */
 	public static void main(String[] args) throws Exception {
 		int seconds = (args.length > 0) ? Integer.parseInt(args[0]) : 10;
-		if (seconds < 1 || seconds > MAX_SECONDS || !EtcdServers.areInstalled()) {
-			throw new IllegalArgumentException(
-					"This needs etcd on the PATH, and rounds of 1 to %s seconds".formatted(MAX_SECONDS));
+		if (seconds < 1 || !EtcdServers.areInstalled()) {
+			throw new IllegalArgumentException("This needs etcd on the PATH, and rounds of at least a second");
 		}
 		System.setProperty("http.maxConnections", String.valueOf(READERS));
 		new ServiceBenchmark(seconds, (args.length > 1) ? Integer.parseInt(args[1]) : 12).run();
@@ -73,11 +64,6 @@ public final class ServiceBenchmark {
 						(clients) -> reads(clients, READERS));
 				compare("1 reader", List.of(servlet, controller), etcd, this.warmUpRounds / 4,
 						(clients) -> reads(clients, 1));
-			}
-			try (SampleCluster sample = new SampleCluster(RestBenchmark.JAR,
-					Files.createDirectory(directory.resolve("sample")), "--omnipaxos.storage.jdbc.journal=true")) {
-				compare(WATCHERS + " watchers", List.of(Store.of(sample, "controller", "/kv")), etcd,
-						this.warmUpRounds / 2, this::watches);
 			}
 		}
 	}
@@ -125,47 +111,13 @@ public final class ServiceBenchmark {
 		}
 	}
 
-	/** The delay lasts from the request of a write until a watcher has it. */
-	private Histogram watches(List<StoreClient> clients) throws Exception {
-		Histogram delays = new ConcurrentHistogram(2);
-		AtomicLong began = new AtomicLong();
-		Semaphore arrivals = new Semaphore(0);
-		for (int i = 0; i < WATCHERS; i++) {
-			clients.get(i % clients.size()).watch(() -> {
-				delays.recordValue(System.nanoTime() - began.get());
-				arrivals.release();
-			});
-		}
-		// The first writes also end the streams of the previous round.
-		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-		for (int turn = -10; System.nanoTime() - end < 0; turn++) {
-			if (turn == 0) {
-				delays.reset();
-				end = System.nanoTime() + TimeUnit.SECONDS.toNanos(this.seconds);
-			}
-			began.set(System.nanoTime());
-			clients.get(Math.floorMod(turn, clients.size())).write();
-			if (!arrivals.tryAcquire(WATCHERS, 1, TimeUnit.MINUTES)) {
-				throw new IllegalStateException(
-						"A write has only reached %s watchers".formatted(arrivals.availablePermits()));
-			}
-		}
-		return delays;
-	}
-
 	private interface Load {
 
 		Histogram run(List<StoreClient> clients) throws Exception;
 
 	}
 
-	private interface Connector {
-
-		StoreClient connect(String url) throws IOException;
-
-	}
-
-	private record Store(String name, List<String> urls, Connector connector) {
+	private record Store(String name, List<String> urls, StoreClient.Connector connector) {
 
 		static Store of(SampleCluster cluster, String name, String route) {
 			AtomicReference<String> lastId = new AtomicReference<>("");

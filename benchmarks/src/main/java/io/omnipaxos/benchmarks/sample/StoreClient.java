@@ -14,4 +14,10 @@ interface StoreClient extends Closeable {
 	/** Opens a watch on its own connection, which reports each change from now on. */
 	void watch(Runnable changed) throws IOException;
 
+	interface Connector {
+
+		StoreClient connect(String url) throws IOException;
+
+	}
+
 }

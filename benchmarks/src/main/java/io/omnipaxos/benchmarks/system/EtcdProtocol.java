@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -21,6 +22,9 @@ public final class EtcdProtocol {
 	public static final MethodDescriptor<byte[], byte[]> WATCH = method("Watch/Watch", MethodType.BIDI_STREAMING);
 
 	private static final byte[] KEY = { 'k' };
+
+	/** The number of that field in a {@code WatchResponse}. */
+	private static final int EVENTS = 11;
 
 	private EtcdProtocol() {
 	}
@@ -43,6 +47,28 @@ public final class EtcdProtocol {
 
 	public static byte[] watch() {
 		return message(message(KEY));
+	}
+
+	/**
+	 * Counts the events of a {@code WatchResponse}, which has no field of a fixed size.
+	 */
+	public static int eventsIn(byte[] response) {
+		ByteBuffer fields = ByteBuffer.wrap(response);
+		int events = 0;
+		while (fields.hasRemaining()) {
+			long tag = varint(fields);
+			long value = varint(fields);
+			if ((tag & 7) == 2) {
+				fields.position(fields.position() + (int) value);
+			}
+			events += (tag >> 3 == EVENTS) ? 1 : 0;
+		}
+		return events;
+	}
+
+	private static long varint(ByteBuffer bytes) {
+		byte first = bytes.get();
+		return (first >= 0) ? first : (first & 0x7f) | (varint(bytes) << 7);
 	}
 
 	/** Numbers the fields from 1. */
