@@ -101,10 +101,10 @@ public final class ChangeStream<T> {
 
 	/**
 	 * Lets a client without {@code Last-Event-ID} begin after the writes that were
-	 * confirmed before its request.
+	 * confirmed before its request, unless {@link #from} has a position.
 	 */
 	public ChangeStream<T> fromNow() {
-		return new ChangeStream<>(this.view, null);
+		return "".equals(this.start) ? new ChangeStream<>(this.view, null) : this;
 	}
 
 	View view() {

@@ -194,10 +194,14 @@ final class Client implements Connection.Listener {
 
 	/**
 	 * Ends the stream in order. That includes a stream that has not begun, because a
-	 * browser only connects again after the status 200.
+	 * browser only connects again after the status 200. Within an event, no end is in
+	 * order.
 	 */
 	void end() {
-		if (this.phase == Phase.OPENING || this.phase == Phase.STREAMING) {
+		if (this.offset > 0) {
+			abort();
+		}
+		else if (this.phase == Phase.OPENING || this.phase == Phase.STREAMING) {
 			this.phase = Phase.ENDING;
 			letGo();
 			this.hub.schedule(this);

@@ -7,7 +7,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 
-/** The response to a client. No method blocks, and one thread calls them. */
+/** The response to a client. One thread at a time calls its methods. */
 interface Connection {
 
 	/** Returns the headers of a stream. One of them keeps nginx from holding events. */
@@ -34,6 +34,14 @@ interface Connection {
 	 * {@link Listener} is told when it has.
 	 */
 	boolean isReady() throws IOException;
+
+	/**
+	 * Returns whether a call may wait for the client. With HTTP/2, Tomcat only avoids
+	 * that for flow control, and not for a full socket.
+	 */
+	default boolean mayBlock() {
+		return false;
+	}
 
 	/** Writes and flushes, if the connection is ready. The array must not change. */
 	void write(byte[] bytes) throws IOException;

@@ -94,6 +94,22 @@ final class ReactiveConnection implements Connection {
 		return part;
 	}
 
+	/** WebFlux does not tell the protocol. */
+	@Override
+	public boolean mayBlock() {
+		return SERVLETS && nativeResponse() instanceof HttpServletResponse servlet && Sockets.isOfTomcat(servlet);
+	}
+
+	private @Nullable Object nativeResponse() {
+		try {
+			return ServerHttpResponseDecorator.getNativeResponse(this.response);
+		}
+		// The response of a test has no server.
+		catch (IllegalArgumentException | IllegalStateException ex) {
+			return null;
+		}
+	}
+
 	@Override
 	public void close() {
 		this.over = true;
@@ -117,7 +133,7 @@ final class ReactiveConnection implements Connection {
 			return;
 		}
 		try {
-			Object own = ServerHttpResponseDecorator.getNativeResponse(this.response);
+			Object own = nativeResponse();
 			if (own instanceof Disposable ofNetty) {
 				ofNetty.dispose();
 			}
@@ -125,7 +141,7 @@ final class ReactiveConnection implements Connection {
 				this.aborted.completeExceptionally(new IOException("The client of a stream does not read"));
 			}
 		}
-		catch (IOException | IllegalArgumentException | IllegalStateException ex) {
+		catch (IOException | IllegalStateException ex) {
 			this.aborted.completeExceptionally(ex);
 		}
 	}

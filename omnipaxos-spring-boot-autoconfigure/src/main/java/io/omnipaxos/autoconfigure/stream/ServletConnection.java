@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -49,6 +50,9 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 
 	private volatile boolean over;
 
+	/** The thread of the container, if it may still be in its last callback. */
+	private final AtomicReference<@Nullable Thread> caller = new AtomicReference<>();
+
 	private boolean unflushed;
 
 	ServletConnection(AsyncContext async, HttpServletResponse response, Function<Connection, @Nullable Listener> opener)
@@ -74,6 +78,7 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void onWritePossible() {
+		this.caller.set(Thread.currentThread());
 		if (this.opened) {
 			this.listener.thenAccept(Listener::onReady);
 			return;
@@ -100,6 +105,11 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 			this.unflushed = true;
 			return isReady();
 		});
+	}
+
+	@Override
+	public boolean mayBlock() {
+		return Sockets.isOfTomcat(this.response) && this.async.getRequest().getProtocol().startsWith("HTTP/2");
 	}
 
 	@Override
@@ -146,6 +156,10 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 	private boolean call(Call call) throws IOException {
 		this.lock.lock();
 		try {
+			Thread container = this.caller.getAndSet(null);
+			if (container != null && !container.equals(Thread.currentThread()) && !this.over) {
+				Sockets.awaitCallback(this.response);
+			}
 			if (this.over) {
 				throw new IOException("The response has ended");
 			}

@@ -6,6 +6,7 @@ import java.io.IOException;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.catalina.connector.Response;
 import org.apache.coyote.ActionCode;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.DirectFieldAccessor;
 
@@ -25,21 +26,44 @@ final class Sockets {
 	private Sockets() {
 	}
 
+	static boolean isOfTomcat(HttpServletResponse response) {
+		return response.getClass().getName().equals(TOMCAT);
+	}
+
 	/** Returns whether the container reports an error next, which ends the request. */
 	static boolean closeOfServlet(HttpServletResponse response) throws IOException {
 		if (response.getClass().getName().startsWith(JETTY)) {
 			response.sendError(ABORT);
 		}
-		return response.getClass().getName().equals(TOMCAT) && OfTomcat.close(response);
+		return isOfTomcat(response) && OfTomcat.close(response);
+	}
+
+	/**
+	 * Waits until Tomcat's thread has returned from a callback for a response. If a write
+	 * of another thread fails before that, Tomcat never completes the request, and its
+	 * graceful shutdown waits for it.
+	 */
+	static void awaitCallback(HttpServletResponse response) {
+		if (isOfTomcat(response)) {
+			OfTomcat.takeLockOfSocket(response);
+		}
 	}
 
 	private static final class OfTomcat {
 
+		/** Spring takes this exception for a client that has left, and logs no error. */
 		static boolean close(HttpServletResponse facade) {
+			return act(facade, ActionCode.CLOSE_NOW, new EOFException("The client does not read"));
+		}
+
+		static void takeLockOfSocket(HttpServletResponse facade) {
+			act(facade, ActionCode.DISPATCH_EXECUTE, null);
+		}
+
+		private static boolean act(HttpServletResponse facade, ActionCode action, @Nullable Object argument) {
 			DirectFieldAccessor fields = new DirectFieldAccessor(facade);
 			if (fields.isReadableProperty("response") && fields.getPropertyValue("response") instanceof Response own) {
-				// Spring takes this type for a client that has left, and logs no error.
-				own.getCoyoteResponse().action(ActionCode.CLOSE_NOW, new EOFException("The client does not read"));
+				own.getCoyoteResponse().action(action, argument);
 				return true;
 			}
 			return false;

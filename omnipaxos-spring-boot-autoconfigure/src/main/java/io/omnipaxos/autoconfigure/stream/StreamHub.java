@@ -40,6 +40,9 @@ final class StreamHub implements SmartLifecycle {
 
 	private final Executor reader = Pools.limited(1, DaemonThread.detached("omnipaxos-change-positions"));
 
+	/** Tomcat gives up on a blocked write of HTTP/2 after five seconds. */
+	private final Executor writers = Pools.limited(64, DaemonThread.detached("omnipaxos-change-writes"));
+
 	private final ChangeStreamProperties properties;
 
 	private final Feeds feeds;
@@ -87,9 +90,13 @@ final class StreamHub implements SmartLifecycle {
 			connection.refuse(HttpStatus.SERVICE_UNAVAILABLE, "This node has too many streams. Try again later");
 			return null;
 		}
-		Client client = new Client(this, this.feeds, stream.view(), connection);
+		CompletableFuture<Client> created = new CompletableFuture<>();
+		BlockingConnection blocking = connection.mayBlock()
+				? new BlockingConnection(connection, this.writers, created::join) : null;
+		Client client = new Client(this, this.feeds, stream.view(), (blocking != null) ? blocking : connection);
+		created.complete(client);
 		run(client, () -> add(client, stream.from(lastEventId).start()));
-		return client;
+		return (blocking != null) ? blocking : client;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -163,7 +170,7 @@ final class StreamHub implements SmartLifecycle {
 		for (Client client : List.copyOf(this.clients)) {
 			guarded(client, () -> client.tick(now, heartbeat, patienceWith(client)));
 			if (lost.contains(client.source())) {
-				client.end();
+				guarded(client, client::end);
 			}
 		}
 		this.feeds.tick(now);
@@ -202,7 +209,7 @@ final class StreamHub implements SmartLifecycle {
 		this.stopped = true;
 		if (this.admitted.get() > 0) {
 			this.thread.execute(() -> {
-				this.clients.forEach(Client::end);
+				List.copyOf(this.clients).forEach((client) -> guarded(client, client::end));
 				this.majorities.tick(Set.of());
 				this.feeds.clear();
 			});

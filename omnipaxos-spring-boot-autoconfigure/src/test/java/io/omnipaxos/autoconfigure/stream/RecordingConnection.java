@@ -14,7 +14,7 @@ import org.springframework.http.HttpStatus;
 import static org.awaitility.Awaitility.await;
 
 /** Keeps what a hub writes, and can stop reading. */
-final class RecordingConnection implements Connection {
+class RecordingConnection implements Connection {
 
 	private static final Pattern FIELD = Pattern.compile("(?m)^(\\w+): ?(.*)$");
 

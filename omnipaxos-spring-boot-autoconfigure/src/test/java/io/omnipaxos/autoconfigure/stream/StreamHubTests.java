@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.stream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -152,7 +153,44 @@ class StreamHubTests {
 		append("ann", "missed");
 
 		assertThat(open(this.texts.fromNow(), id).awaitEvents(1).values("data")).containsExactly("missed");
-		assertThat(open(this.texts.fromNow().from(id), "").awaitEvents(1).values("data")).containsExactly("missed");
+		assertThat(open(this.texts.from(id).fromNow(), "").awaitEvents(1).values("data")).containsExactly("missed");
+	}
+
+	@Test
+	void aStopWithinAnEventDoesNotCompleteIt() {
+		append("ann", "x".repeat(100_000));
+		RecordingConnection client = open(this.texts, null, 2);
+		await().until(() -> client.writes.size() == 2);
+		this.hub.stop();
+		client.readAgain();
+
+		assertThat(client.end).succeedsWithin(Patience.LIMIT).isEqualTo("aborted");
+		assertThat(client.text()).endsWith("x");
+	}
+
+	@Test
+	void aWriteThatBlocksHoldsUpNoOtherClient() {
+		CompletableFuture<Boolean> released = new CompletableFuture<>();
+		RecordingConnection blocked = new RecordingConnection(Long.MAX_VALUE) {
+
+			@Override
+			public boolean mayBlock() {
+				return true;
+			}
+
+			@Override
+			public void write(byte[] bytes) {
+				released.join();
+				super.write(bytes);
+			}
+
+		};
+		this.hub.open(this.texts, null, blocked);
+		Stream.of("a", "b").forEach((text) -> append("ann", text));
+		open(this.texts, null).awaitEvents(2);
+
+		released.complete(true);
+		assertThat(blocked.awaitEvents(2).values("data")).containsExactly("a", "b");
 	}
 
 	@Test
