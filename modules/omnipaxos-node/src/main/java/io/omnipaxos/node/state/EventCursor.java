@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.omnipaxos.core.LogEntry;
@@ -28,6 +29,8 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 
 	private final Class<E> wanted;
 
+	private final Predicate<String> isWanted;
+
 	private final Watcher<E> watcher;
 
 	private final EventPosition first;
@@ -39,6 +42,7 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 		this.state = state;
 		this.types = types;
 		this.wanted = wanted;
+		this.isWanted = matching(types, wanted);
 		this.watcher = watcher;
 		this.first = first;
 		this.position = first;
@@ -46,9 +50,10 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 
 	/** Returns the position after the wanted events of the commands before an index. */
 	static EventPosition positionBefore(long index, Events events, EventTypes types, Class<?> wanted) {
-		Published last = events.last(index, (type) -> types.mayBe(type, Set.of(wanted)));
+		Predicate<String> isWanted = matching(types, wanted);
+		Published last = events.last(index, isWanted);
 		EventPosition found = (last != null) ? EventPosition.after(last) : EventPosition.START;
-		EventPosition dropped = events.endOfDropped((type) -> types.mayBe(type, Set.of(wanted)));
+		EventPosition dropped = events.endOfDropped(isWanted);
 		return (dropped.isAfter(found) && dropped.index() < index) ? dropped : found;
 	}
 
@@ -61,7 +66,7 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 	public void prove() {
 		long length = this.first.index() + 1;
 		if (length > this.state.log().indexes().decided()
-				|| !this.state.look(length, (machine) -> machine.events().leadThrough(this.first, this::isWanted))) {
+				|| !this.state.look(length, (machine) -> machine.events().leadThrough(this.first, this.isWanted))) {
 			throw new UnknownPositionException(("State %s does not have the history of the position %s. Its log was"
 					+ " restored from a backup, has lost entries or started empty, or the position is of other events."
 					+ " Discard what was derived from it, and watch from an empty position")
@@ -75,7 +80,7 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 	}
 
 	private Piece next(Events events, long length) {
-		EventPosition dropped = events.endOfDropped(this::isWanted);
+		EventPosition dropped = events.endOfDropped(this.isWanted);
 		if (dropped.isAfter(this.position)) {
 			this.position = dropped;
 			return new Piece(List.of(call(() -> new LogEntry.Trimmed<>(dropped.index() + 1), dropped)),
@@ -86,13 +91,14 @@ final class EventCursor<E> implements EventWatch<byte[]> {
 			this.position = EventPosition.after(found.get(found.size() - 1));
 		}
 		return new Piece(found.stream()
-			.filter((event) -> isWanted(event.type()))
+			.filter((event) -> this.isWanted.test(event.type()))
 			.map((event) -> call(() -> read(event), EventPosition.after(event)))
 			.toList(), (found.size() == PIECE) ? this.position.index() : length);
 	}
 
-	private boolean isWanted(String type) {
-		return this.types.mayBe(type, Set.of(this.wanted));
+	private static Predicate<String> matching(EventTypes types, Class<?> wanted) {
+		Set<Class<?>> classes = Set.of(wanted);
+		return (type) -> types.mayBe(type, classes);
 	}
 
 	private LogEntry<E> read(Published event) {

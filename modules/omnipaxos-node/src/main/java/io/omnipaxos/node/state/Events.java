@@ -215,11 +215,7 @@ final class Events {
 
 	/** Returns the index from which all events of some types are kept. */
 	long first(Predicate<String> types) {
-		return this.lastDropped.values()
-			.stream()
-			.filter((event) -> types.test(event.type()))
-			.mapToLong((event) -> event.index() + 1)
-			.reduce(this.known, Math::max);
+		return endOfDropped(types).index() + 1;
 	}
 
 	/**
