@@ -59,7 +59,7 @@ class IntrospectionTests {
 	private static final String PRIVATE_MEMBERS = """
 			autoconfigure.H2MigrationCheck: Spring's initializers of a schema don't publish their data sources
 			autoconfigure.H2ShutdownOrder: Spring Boot does not tell whether it closes a context at the exit
-			autoconfigure.stream.Sockets: servlets have no way to close the socket of a client that does not read
+			autoconfigure.stream.ServletContainers: servlets can't close the socket of a client that does not read
 			cache.KeyFields: hashes a key by its fields, as its hash code may differ between JVMs
 			cache.Slots: gives equal keys the same slot in every JVM
 			cache.ValueDigest: compares values by their fields, as equals often compares only an ID

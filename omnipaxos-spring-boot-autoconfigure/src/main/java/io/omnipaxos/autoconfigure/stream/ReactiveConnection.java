@@ -97,7 +97,8 @@ final class ReactiveConnection implements Connection {
 	/** WebFlux does not tell the protocol. */
 	@Override
 	public boolean mayBlock() {
-		return SERVLETS && nativeResponse() instanceof HttpServletResponse servlet && Sockets.isOfTomcat(servlet);
+		return SERVLETS && nativeResponse() instanceof HttpServletResponse servlet
+				&& ServletContainers.isOfTomcat(servlet);
 	}
 
 	private @Nullable Object nativeResponse() {
@@ -137,7 +138,8 @@ final class ReactiveConnection implements Connection {
 			if (own instanceof Disposable ofNetty) {
 				ofNetty.dispose();
 			}
-			else if (!(SERVLETS && own instanceof HttpServletResponse servlet && Sockets.closeOfServlet(servlet))) {
+			else if (!(SERVLETS && own instanceof HttpServletResponse servlet
+					&& ServletContainers.closeSocket(servlet))) {
 				this.aborted.completeExceptionally(new IOException("The client of a stream does not read"));
 			}
 		}

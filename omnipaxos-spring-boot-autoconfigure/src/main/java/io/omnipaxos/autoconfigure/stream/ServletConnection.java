@@ -109,7 +109,8 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 
 	@Override
 	public boolean mayBlock() {
-		return Sockets.isOfTomcat(this.response) && this.async.getRequest().getProtocol().startsWith("HTTP/2");
+		return ServletContainers.isOfTomcat(this.response)
+				&& this.async.getRequest().getProtocol().startsWith("HTTP/2");
 	}
 
 	@Override
@@ -131,7 +132,7 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 
 	@Override
 	public void abort() {
-		finish(() -> !Sockets.closeOfServlet(this.response));
+		finish(() -> !ServletContainers.closeSocket(this.response));
 	}
 
 	/**
@@ -158,7 +159,7 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 		try {
 			Thread container = this.caller.getAndSet(null);
 			if (container != null && !container.equals(Thread.currentThread()) && !this.over) {
-				Sockets.awaitCallback(this.response);
+				ServletContainers.awaitCallback(this.response);
 			}
 			if (this.over) {
 				throw new IOException("The response has ended");

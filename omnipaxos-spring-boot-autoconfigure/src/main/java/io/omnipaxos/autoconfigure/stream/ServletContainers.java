@@ -10,11 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.DirectFieldAccessor;
 
-/**
- * Closes the socket of a response, for which servlets have no API. To complete the
- * response instead, a thread of the server would wait until the client reads.
- */
-final class Sockets {
+/** Does with Tomcat and Jetty what servlets have no API for. */
+final class ServletContainers {
 
 	private static final String TOMCAT = "org.apache.catalina.connector.ResponseFacade";
 
@@ -23,15 +20,19 @@ final class Sockets {
 	/** Jetty takes this status as the order to abort. */
 	private static final int ABORT = -1;
 
-	private Sockets() {
+	private ServletContainers() {
 	}
 
 	static boolean isOfTomcat(HttpServletResponse response) {
 		return response.getClass().getName().equals(TOMCAT);
 	}
 
-	/** Returns whether the container reports an error next, which ends the request. */
-	static boolean closeOfServlet(HttpServletResponse response) throws IOException {
+	/**
+	 * Closes the socket of a response. To complete the response instead, a thread of the
+	 * server would wait until the client reads.
+	 * @return whether the container reports an error next, which ends the request
+	 */
+	static boolean closeSocket(HttpServletResponse response) throws IOException {
 		if (response.getClass().getName().startsWith(JETTY)) {
 			response.sendError(ABORT);
 		}
