@@ -65,7 +65,7 @@ public final class ChangeStream<T> {
 
 	/**
 	 * Only sends the values that pass a test. <b>A snapshot becomes a {@code gap},</b>
-	 * unless {@link #mapSnapshot} says what the client may see of it.
+	 * unless a later {@link #mapSnapshot} says what the client may see of it.
 	 */
 	public ChangeStream<T> filter(Predicate<? super T> visible) {
 		return new ChangeStream<>(this.view.filter(visible), this.start);
@@ -73,8 +73,8 @@ public final class ChangeStream<T> {
 
 	/**
 	 * Sends the results of a function instead of the values, and nothing for a result of
-	 * {@code null}. <b>A snapshot becomes a {@code gap},</b> unless {@link #mapSnapshot}
-	 * says what the client may see of it.
+	 * {@code null}. <b>A snapshot becomes a {@code gap},</b> unless a later
+	 * {@link #mapSnapshot} says what the client may see of it.
 	 */
 	public <R> ChangeStream<R> map(Function<? super T, ? extends @Nullable R> shown) {
 		return new ChangeStream<>(this.view.map(shown), this.start);
@@ -83,7 +83,8 @@ public final class ChangeStream<T> {
 	/**
 	 * Sends the result of a function instead of the snapshot, or {@code gap} for a result
 	 * of {@code null}. The function gets its own copy, which it may change.
-	 * @param type class of the snapshots that the log's snapshotter creates
+	 * @param type class of the snapshots that the log's snapshotter creates, or of the
+	 * results of an earlier call
 	 */
 	public <S> ChangeStream<T> mapSnapshot(Class<S> type, Function<? super S, ? extends @Nullable Object> shown) {
 		return new ChangeStream<>(this.view.mapSnapshot(type, shown), this.start);

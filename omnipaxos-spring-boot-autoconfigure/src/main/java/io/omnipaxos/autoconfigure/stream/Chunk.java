@@ -2,13 +2,13 @@ package io.omnipaxos.autoconfigure.stream;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An element of the log, as the clients of one view get it. */
+/** An event for the clients of one view, with the hidden entries before it. */
 final class Chunk {
 
 	/** The heap of the chunk, its place and its entry in the cache. */
 	private static final int OVERHEAD = 300;
 
-	/** The event, which is empty if the view hides it. */
+	/** The event, which is empty if there are only hidden entries. */
 	final byte[] bytes;
 
 	/** Where a client is after it. */
@@ -25,6 +25,9 @@ final class Chunk {
 
 	/** For the cache. */
 	boolean cached;
+
+	/** Whether a client has taken it, or none ever will. For the cache. */
+	boolean settled;
 
 	/**
 	 * Creates a chunk.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ final class ChunkCache {
 	/** The cost of the chunks that no client holds. */
 	private long idle;
 
+	/** The cost of the chunks that no client has taken, here or on their way here. */
+	private final AtomicLong unread = new AtomicLong();
+
 	ChunkCache(long size, Room room) {
 		this.size = size;
 		this.room = room;
@@ -34,6 +38,19 @@ final class ChunkCache {
 
 	@Nullable Chunk after(Place place) {
 		return this.chunks.get(place);
+	}
+
+	/** Counts a chunk as unread, and returns the cost of all those. For any thread. */
+	long expect(Chunk chunk) {
+		return this.unread.addAndGet(chunk.cost());
+	}
+
+	/** No longer counts a chunk as unread. */
+	void settle(Chunk chunk) {
+		if (!chunk.settled) {
+			chunk.settled = true;
+			this.unread.addAndGet(-chunk.cost());
+		}
 	}
 
 	/** Adds the chunk for a place that has none. */
@@ -46,6 +63,7 @@ final class ChunkCache {
 	Chunk hold(Chunk chunk) {
 		this.idle -= (chunk.holders++ == 0) ? chunk.cost() : 0;
 		chunk.markTaken();
+		settle(chunk);
 		return chunk;
 	}
 
@@ -90,6 +108,7 @@ final class ChunkCache {
 
 	private void dropped(Chunk chunk) {
 		chunk.cached = false;
+		settle(chunk);
 		if (chunk.holders == 0) {
 			this.idle -= chunk.cost();
 			this.room.free(chunk.room());

@@ -19,9 +19,6 @@ final class Client implements Connection.Listener {
 	/** The most bytes in one write, which the server copies if the client is slow. */
 	static final int WRITE_BYTES = 32 << 10;
 
-	/** Hidden entries fill no write, but other clients wait for their turn. */
-	private static final int CHUNKS_PER_TURN = 1000;
-
 	private static final Logger logger = LoggerFactory.getLogger(Client.class);
 
 	private final StreamHub hub;
@@ -121,7 +118,7 @@ final class Client implements Connection.Listener {
 			this.greeted = true;
 			comment("watching", buffer);
 		}
-		for (int i = 0; i < CHUNKS_PER_TURN && this.chunk != null && buffer.size() < WRITE_BYTES; i++) {
+		while (this.chunk != null && buffer.size() < WRITE_BYTES) {
 			copy(this.chunk, buffer);
 		}
 		if (this.heartbeatDue && buffer.size() == 0) {

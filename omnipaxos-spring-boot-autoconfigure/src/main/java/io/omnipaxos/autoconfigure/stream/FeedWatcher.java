@@ -6,11 +6,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.Watcher;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the entries of one watch into chunks. It never waits for a client. If it is too
  * far ahead of them, it ends its watch, and the first client that gets there begins
- * another. Thread-safe.
+ * another. Hidden entries get no chunks of their own, because a view for one user hides
+ * nearly all. Thread-safe.
  */
 final class FeedWatcher implements Watcher<Object> {
 
@@ -30,6 +32,11 @@ final class FeedWatcher implements Watcher<Object> {
 	private volatile boolean stopped;
 
 	private long produced;
+
+	/**
+	 * The position after the latest entry, if that is hidden, and no chunk leads there.
+	 */
+	private @Nullable String skipped;
 
 	FeedWatcher(Feed feed, Feeds feeds, long reserved) {
 		this.feed = feed;
@@ -56,11 +63,30 @@ final class FeedWatcher implements Watcher<Object> {
 
 	@Override
 	public void onEntry(LogEntry<Object> entry, String position) {
-		if (this.stopped) {
-			return;
+		if (!this.stopped) {
+			take(this.view.eventOf(entry, position, this.feeds.format()), position);
 		}
-		Chunk chunk = new Chunk(this.view.eventOf(entry, position, this.feeds.format()), new Place(this.view, position),
-				this.produced, this.taken);
+	}
+
+	private synchronized void take(byte[] event, String position) {
+		this.skipped = (event.length == 0) ? position : null;
+		if (event.length > 0) {
+			pass(event, position);
+		}
+	}
+
+	/**
+	 * Moves the clients past the latest hidden entries, so that they resume after them.
+	 */
+	synchronized void passSkipped() {
+		if (this.skipped != null) {
+			pass(EventFormat.NOTHING, this.skipped);
+			this.skipped = null;
+		}
+	}
+
+	private void pass(byte[] event, String position) {
+		Chunk chunk = new Chunk(event, new Place(this.view, position), this.produced, this.taken);
 		long needed = chunk.room();
 		if (!this.feeds.room().tryExchange(this.reserved.getAndSet(0), needed)) {
 			stop();
@@ -68,7 +94,7 @@ final class FeedWatcher implements Watcher<Object> {
 			return;
 		}
 		// The chunk itself does not count, or each large one would end the watch.
-		boolean last = this.produced - this.taken.get() > this.feeds.readAhead();
+		boolean last = this.produced - this.taken.get() > this.feeds.announce(chunk);
 		this.produced += chunk.cost();
 		if (last) {
 			stop();
@@ -78,7 +104,7 @@ final class FeedWatcher implements Watcher<Object> {
 				this.feeds.arrived(this.feed, chunk, last);
 			}
 			else {
-				this.feeds.room().free(needed);
+				this.feeds.discard(chunk);
 			}
 		});
 	}

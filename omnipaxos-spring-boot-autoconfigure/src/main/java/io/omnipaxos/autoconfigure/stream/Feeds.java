@@ -37,7 +37,8 @@ final class Feeds {
 
 	private final ChunkCache cache;
 
-	private volatile long readAhead;
+	/** The equal part of each feed in one half of the cache. */
+	private volatile long share;
 
 	/**
 	 * Creates the feeds of a hub.
@@ -63,9 +64,19 @@ final class Feeds {
 		return this.room;
 	}
 
-	/** Returns how far a watcher may be ahead, so that all their chunks fit. */
-	long readAhead() {
-		return this.readAhead;
+	/**
+	 * Counts a new chunk, and returns how far its watcher may be ahead, so that all
+	 * unread chunks fit. Few watchers are ahead at once, so they can use the other half
+	 * of the cache. With its share alone, each of many would begin anew every few events.
+	 */
+	long announce(Chunk chunk) {
+		return (this.cache.expect(chunk) < this.cacheSize / 2) ? MAX_READ_AHEAD : this.share;
+	}
+
+	/** Takes a chunk of a watcher whose feed has ended. */
+	void discard(Chunk chunk) {
+		this.cache.settle(chunk);
+		this.room.free(chunk.room());
 	}
 
 	/** Lets a client {@linkplain Client#receive receive} a chunk, now or later. */
@@ -117,7 +128,7 @@ final class Feeds {
 	}
 
 	private void shareCache() {
-		this.readAhead = Math.min(MAX_READ_AHEAD, this.cacheSize / 2 / Math.max(this.feeds.size(), 1));
+		this.share = Math.min(MAX_READ_AHEAD, this.cacheSize / 2 / Math.max(this.feeds.size(), 1));
 	}
 
 	void accepted(Feed feed) {
@@ -181,11 +192,14 @@ final class Feeds {
 		return List.copyOf(feed.waiting);
 	}
 
-	/** Ends the feeds that have lost their clients. */
+	/** Ends the feeds that have lost their clients, and moves the others on. */
 	void tick(long now) {
 		for (Feed feed : List.copyOf(this.feeds.values())) {
 			if (feed.unused) {
 				end(feed);
+			}
+			else if (feed.watcher != null) {
+				feed.watcher.passSkipped();
 			}
 			feed.unused = feed.waiting.isEmpty();
 		}

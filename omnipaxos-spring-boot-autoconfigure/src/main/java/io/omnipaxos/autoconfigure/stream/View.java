@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * change them. So only clients with equal views share anything.
  *
  * @param steps what happens to each value, in this order
- * @param snapshot what happens to a snapshot, if the application has said that
+ * @param snapshotSteps what happens to a snapshot
+ * @param showsSnapshot whether those were completed after the last step for values.
+ * Otherwise, a snapshot would show what that step hides
  */
-record View(ChangeSource source, List<Step> steps, @Nullable Step snapshot) {
+record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boolean showsSnapshot) {
 
 	View(ChangeSource source) {
-		this(source, List.of(), null);
+		this(source, List.of(), List.of(), true);
 	}
 
 	@SuppressWarnings("unchecked")
@@ -31,24 +33,25 @@ record View(ChangeSource source, List<Step> steps, @Nullable Step snapshot) {
 	}
 
 	View mapSnapshot(Class<?> type, Function<?, ?> function) {
-		return new View(this.source, this.steps, Mapping.of(type, function));
+		return new View(this.source, this.steps, with(this.snapshotSteps, Mapping.of(type, function)), true);
 	}
 
 	private View then(Step step) {
-		return new View(this.source, Stream.concat(this.steps.stream(), Stream.of(step)).toList(), this.snapshot);
+		return new View(this.source, with(this.steps, step), this.snapshotSteps, false);
+	}
+
+	private static List<Step> with(List<Step> steps, Step last) {
+		return Stream.concat(steps.stream(), Stream.of(last)).toList();
 	}
 
 	/** Returns the event for an element of the log, which is empty if it is hidden. */
 	byte[] eventOf(LogEntry<Object> entry, String position, EventFormat format) {
 		if (entry instanceof LogEntry.Decided<Object> decided) {
-			Object value = decided.value();
-			for (Step step : this.steps) {
-				value = (value != null) ? step.apply(value) : null;
-			}
+			Object value = shown(decided.value(), this.steps);
 			return (value != null) ? format.event("change", value, position) : EventFormat.NOTHING;
 		}
 		if (entry instanceof LogEntry.Snapshotted<Object> snapshotted) {
-			Object shown = shown(snapshotted.snapshot());
+			Object shown = this.showsSnapshot ? shown(snapshotted.snapshot(), this.snapshotSteps) : null;
 			return (shown != null) ? format.event("snapshot", shown, position)
 					: EventFormat.gap(snapshotted.index(), position);
 		}
@@ -56,12 +59,12 @@ record View(ChangeSource source, List<Step> steps, @Nullable Step snapshot) {
 				: EventFormat.NOTHING;
 	}
 
-	/** An unchanged snapshot would show what the steps hide. */
-	private @Nullable Object shown(Object whole) {
-		if (this.snapshot != null) {
-			return this.snapshot.apply(whole);
+	private static @Nullable Object shown(Object whole, List<Step> steps) {
+		Object value = whole;
+		for (Step step : steps) {
+			value = (value != null) ? step.apply(value) : null;
 		}
-		return this.steps.isEmpty() ? whole : null;
+		return value;
 	}
 
 	sealed interface Step {

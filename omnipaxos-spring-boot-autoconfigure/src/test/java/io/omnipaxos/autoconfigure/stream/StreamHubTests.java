@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.stream;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -134,6 +135,33 @@ class StreamHubTests {
 		assertThat(open(ChangeStream.of(this.log).filter((note) -> false), null).awaitEvents(1).text())
 			.contains("event:gap\ndata: {\"index\":1}\n")
 			.doesNotContain("secret");
+	}
+
+	@Test
+	void aLaterStepNeverShowsMoreOfTheSnapshot() {
+		append("ann", "own");
+		append("bob", "secret");
+		this.log.snapshot(true).join();
+		ChangeStream<Note> ann = Notes.of("ann", this.log);
+
+		assertThat(open(ann.mapSnapshot(Notes.class, Notes::texts), null).awaitEvents(1).values("data"))
+			.containsExactly("{\"ann\":\"own\"}");
+		assertThat(open(ann.map(Note::owner), null).awaitEvents(1).values("event")).containsExactly("gap");
+	}
+
+	@Test
+	void manyViewsKeepTheirWatchesThroughABurst() {
+		List<RecordingConnection> clients = IntStream.range(0, 50)
+			.mapToObj((user) -> open(Notes.of("user " + user, this.log), null).awaitEvents(0))
+			.toList();
+		List<?> watches = List.copyOf(((DefaultReplicatedLog<?>) this.log).followers().open());
+
+		this.log.appendAll(Collections.nCopies(100, new Note("user 0", "burst"))).join();
+		this.log.appendAll(IntStream.range(0, 50).mapToObj((user) -> new Note("user " + user, "last")).toList()).join();
+
+		clients.get(0).awaitEvents(101);
+		clients.forEach((client) -> client.awaitEvents(1));
+		assertThat(List.copyOf(((DefaultReplicatedLog<?>) this.log).followers().open())).isEqualTo(watches);
 	}
 
 	@Test
