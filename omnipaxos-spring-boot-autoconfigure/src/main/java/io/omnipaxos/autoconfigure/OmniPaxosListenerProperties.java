@@ -17,7 +17,7 @@ public record OmniPaxosListenerProperties(@DefaultValue("100000") long keepEntri
 	public OmniPaxosListenerProperties {
 		if (keepEntries < 0) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.listeners.keep-entries", keepEntries,
-					"It must not be negative");
+					"must not be negative");
 		}
 	}
 

@@ -29,15 +29,15 @@ public record OmniPaxosStateProperties(@Nullable DataSize maxSize, @DefaultValue
 	public OmniPaxosStateProperties {
 		if (eraseWithin.toSeconds() < 1) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.state.erase-within", eraseWithin,
-					"It must be at least 1s. Write it with a unit, as in 12h");
+					"must be at least 1s. Write it with a unit, as in 12h");
 		}
 		if (retention != null && (retention.toMinutes() < 1 || retention.toDays() > 36_500)) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.state.retention", retention,
-					"It must be from one minute to 100 years. Write it with a unit, as in 30d");
+					"must be from one minute to 100 years. Write it with a unit, as in 30d");
 		}
 		if (maxSize != null && maxSize.toKilobytes() < 1) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.state.max-size", maxSize,
-					"It must be at least 1KB. Write it with a unit, as in 200MB");
+					"must be at least 1KB. Write it with a unit, as in 200MB");
 		}
 	}
 

@@ -18,7 +18,7 @@ record ComparisonProperties(@DefaultValue("10m") Duration compareInterval) {
 	ComparisonProperties {
 		if (compareInterval.compareTo(Duration.ofSeconds(1)) < 0) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.projections.compare-interval",
-					compareInterval, "It must be at least a second. Write it with a unit, such as 10m");
+					compareInterval, "must be at least a second. Write it with a unit, such as 10m");
 		}
 	}
 

@@ -27,7 +27,7 @@ record ChangeStreamProperties(@Nullable Integer maxClients, @DefaultValue("10s")
 
 	ChangeStreamProperties {
 		if (maxClients != null && maxClients < 1) {
-			throw invalid("max-clients", maxClients, "It must be at least 1");
+			throw invalid("max-clients", maxClients, "must be at least 1");
 		}
 		checkTime("heartbeat", heartbeat);
 		checkTime("write-timeout", writeTimeout);
@@ -39,7 +39,7 @@ record ChangeStreamProperties(@Nullable Integer maxClients, @DefaultValue("10s")
 
 	private static void checkTime(String name, Duration time) {
 		if (time.compareTo(StreamHub.TICK) < 0) {
-			throw invalid(name, time, "It must be at least a second. Write it with a unit, such as 10s");
+			throw invalid(name, time, "must be at least a second. Write it with a unit, such as 10s");
 		}
 	}
 

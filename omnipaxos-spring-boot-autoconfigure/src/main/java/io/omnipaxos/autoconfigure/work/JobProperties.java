@@ -33,7 +33,7 @@ record JobProperties(@DefaultValue Jobs jobs, @DefaultValue Map<String, Integer>
 			}
 			catch (IllegalArgumentException ex) {
 				throw new InvalidConfigurationPropertyValueException("omnipaxos.work.timeout." + job, text,
-						"It is no duration. Write it as 500ms, 30s, 5m, 2h or 1d");
+						"is no duration. Write it as 500ms, 30s, 5m, 2h or 1d");
 			}
 		});
 		return timeouts;
