@@ -111,8 +111,10 @@ public final class StreamOrders {
 			return this.text.toString().lines().filter((line) -> line.startsWith("id:")).toList();
 		}
 
+		/** A stop within an event has to abort, so that the client drops that part. */
 		void awaitEnd() throws Exception {
-			check(await(this.closedInOrder, "A client outlives the stop"), "A stream has failed");
+			boolean inOrder = await(this.closedInOrder, "A client outlives the stop");
+			check(inOrder == this.text.toString().endsWith("\n\n"), "A stream has failed, or has cut an event");
 		}
 
 		@Override
