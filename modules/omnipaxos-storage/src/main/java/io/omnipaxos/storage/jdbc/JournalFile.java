@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.zip.CRC32C;
 
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.storage.format.FilePresence;
+import io.omnipaxos.storage.internal.disk.CalmIo;
 import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,7 +53,15 @@ final class JournalFile implements Closeable {
 
 	private static final SecureRandom generations = new SecureRandom();
 
+	/**
+	 * Only on Linux does a synchronous write flush the drive's cache. It takes one call
+	 * less than a write and a sync.
+	 */
+	private static final boolean SYNCHRONOUS_WRITES = System.getProperty("os.name").equals("Linux");
+
 	private final Path path;
+
+	private final boolean synchronous;
 
 	private final RandomAccessFile file;
 
@@ -63,9 +73,14 @@ final class JournalFile implements Closeable {
 
 	/** Opens a file that exists. */
 	JournalFile(Path path) throws IOException {
+		this(path, SYNCHRONOUS_WRITES);
+	}
+
+	JournalFile(Path path, boolean synchronous) throws IOException {
 		this.path = path;
+		this.synchronous = synchronous;
 		this.presence.check(path);
-		this.file = new RandomAccessFile(path.toFile(), "rwd");
+		this.file = new RandomAccessFile(path.toFile(), synchronous ? "rwd" : "rw");
 		try {
 			if (this.file.getChannel().tryLock() == null) {
 				throw new IOException("%s is in use by another process. Stop that process first".formatted(path));
@@ -127,8 +142,18 @@ final class JournalFile implements Closeable {
 		record.putInt(CHECKSUM_AT, checksum(record.slice(0, write.length()))).putLong(~this.generation);
 		this.file.seek(this.position);
 		this.file.write(record.array());
+		if (!this.synchronous) {
+			CalmIo.apart(this::force);
+		}
 		this.position += write.length();
 		return true;
+	}
+
+	/** On macOS, no other method of the JDK flushes the drive's cache. */
+	private FileChannel force() throws IOException {
+		FileChannel channel = this.file.getChannel();
+		channel.force(false);
+		return channel;
 	}
 
 	/**
