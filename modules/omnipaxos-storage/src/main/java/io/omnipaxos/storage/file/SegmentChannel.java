@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 import io.omnipaxos.storage.internal.disk.CalmIo;
+import io.omnipaxos.storage.internal.disk.Disk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,11 @@ final class SegmentChannel implements Closeable {
 
 	private @Nullable FileChannel direct;
 
-	private boolean takesDirectWrites = true;
+	/**
+	 * For direct I/O on Windows, the JDK opens a second handle and never closes it, so a
+	 * deleted segment would keep its space.
+	 */
+	private boolean takesDirectWrites = !Disk.WINDOWS;
 
 	SegmentChannel(DirectoryOwner owner, Path file) throws IOException {
 		this.owner = owner;

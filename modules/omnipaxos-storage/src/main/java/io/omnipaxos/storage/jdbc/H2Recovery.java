@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.support.internal.h2.H2File;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.Driver;
@@ -186,7 +187,7 @@ public final class H2Recovery {
 			lock = channel.tryLock();
 		}
 		catch (OverlappingFileLockException ex) {
-			inUse.put(file, channel);
+			keep(file, channel);
 			return false;
 		}
 		if (known != null) {
@@ -200,6 +201,16 @@ public final class H2Recovery {
 				logger.info("{} was not closed properly. Its last commit is number {}", file, commit);
 			}
 			return true;
+		}
+	}
+
+	/** On Windows, a lock belongs to its channel, and an open file can't be replaced. */
+	private static void keep(Path file, FileChannel channel) throws IOException {
+		if (Disk.WINDOWS) {
+			channel.close();
+		}
+		else {
+			inUse.put(file, channel);
 		}
 	}
 

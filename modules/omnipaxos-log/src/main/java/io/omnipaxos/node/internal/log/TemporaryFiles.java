@@ -24,12 +24,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps bytes in temporary files. Where the system allows it, a file loses its name as
- * soon as it is open, so it ends with the process. It is closed once all of its bytes are
- * released.
+ * soon as it is open, so it ends with the process. Elsewhere, a later process deletes it.
+ * It is closed once all of its bytes are released.
  */
 public final class TemporaryFiles implements Overflow {
 
 	private static final Logger logger = LoggerFactory.getLogger(TemporaryFiles.class);
+
+	private static final String PREFIX = "omnipaxos-snapshot-";
 
 	private static final long FILE_BYTES = 32L << 20;
 
@@ -99,8 +101,22 @@ public final class TemporaryFiles implements Overflow {
 		if (written != null) {
 			return written;
 		}
-		this.current = new OpenFile(Files.createTempFile(this.directory, "omnipaxos-snapshot-", ""));
-		return Objects.requireNonNull(this.current.append(bytes));
+		OpenFile opened = new OpenFile(Files.createTempFile(this.directory, PREFIX, ""));
+		if (opened.named && this.current == null) {
+			deleteAbandoned();
+		}
+		this.current = opened;
+		return Objects.requireNonNull(opened.append(bytes));
+	}
+
+	/** Deletes what crashes have left, on a system that refuses to delete open files. */
+	private void deleteAbandoned() {
+		File[] files = this.directory.toFile().listFiles((parent, name) -> name.startsWith(PREFIX));
+		for (File file : Objects.requireNonNullElse(files, new File[0])) {
+			if (file.delete()) {
+				logger.debug("Deleted the abandoned file {}", file);
+			}
+		}
 	}
 
 	private final class OpenFile {
@@ -167,7 +183,7 @@ public final class TemporaryFiles implements Overflow {
 			try {
 				this.file.close();
 				if (this.named) {
-					Files.delete(this.path);
+					Files.deleteIfExists(this.path);
 				}
 			}
 			catch (IOException ex) {

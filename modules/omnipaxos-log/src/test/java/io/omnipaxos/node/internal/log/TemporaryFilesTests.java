@@ -1,5 +1,7 @@
 package io.omnipaxos.node.internal.log;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Random;
@@ -13,6 +15,9 @@ import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.test.storage.StorageContractTests;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,10 +51,34 @@ class TemporaryFilesTests extends StorageContractTests {
 
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(kept.read(1, 2)).isEqualTo(Payload.ofText("bc"));
-		assertThat(directory).isEmptyDirectory();
 		kept.release();
 		await().untilAsserted(
 				() -> assertThatExceptionOfType(StorageUnavailableException.class).isThrownBy(() -> kept.read(0, 3)));
+		await().untilAsserted(() -> assertThat(directory).isEmptyDirectory());
+	}
+
+	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows can't delete an open file")
+	void aFileHasNoName(@TempDir Path directory) {
+		SnapshotData kept = Objects.requireNonNull(new TemporaryFiles(directory).put(Payload.ofText("abc")));
+
+		assertThat(directory).isEmptyDirectory();
+		kept.release();
+	}
+
+	@Test
+	@EnabledOnOs(value = OS.WINDOWS, disabledReason = "Only Windows keeps the name of an open file")
+	void theFileOfACrashIsDeletedAndOneInUseStays(@TempDir Path directory) throws IOException {
+		SnapshotData first = Objects.requireNonNull(new TemporaryFiles(directory).put(Payload.ofText("abc")));
+		Path abandoned = Files.createFile(directory.resolve("omnipaxos-snapshot-1"));
+
+		SnapshotData second = Objects.requireNonNull(new TemporaryFiles(directory).put(Payload.ofText("def")));
+
+		assertThat(abandoned).doesNotExist();
+		assertThat(first.read(0, 3)).isEqualTo(Payload.ofText("abc"));
+		first.release();
+		second.release();
+		await().untilAsserted(() -> assertThat(directory).isEmptyDirectory());
 	}
 
 	@Test

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /** File operations whose result survives a power failure. */
 public final class Disk {
 
-	private static final Logger logger = LoggerFactory.getLogger(Disk.class);
+	public static final boolean WINDOWS = File.separatorChar != '/';
 
-	private static final boolean WINDOWS = File.separatorChar != '/';
+	private static final Logger logger = LoggerFactory.getLogger(Disk.class);
 
 	/** How long to repeat an operation that is refused temporarily. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
