@@ -44,6 +44,11 @@ final class Remedies {
 	private static final List<String> RELAYED = List.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Host",
 			"X-Forwarded-Proto", "X-Real-IP", "Via", "Origin");
 
+	private static final String OPEN_THE_ENDPOINT = ". Otherwise, restart one node with"
+			+ " 'management.endpoint.omnipaxos.access=unrestricted' and"
+			+ " 'management.endpoints.web.exposure.include=health,omnipaxos', and send this to it. Anyone who reaches"
+			+ " that node can then operate the cluster. Don't restart a node that has the last copy of a log in memory";
+
 	private static final int FORBIDDEN = 403;
 
 	private final NodeHealth health;
@@ -103,7 +108,8 @@ final class Remedies {
 	private String whoMay() {
 		return (this.secrets.isEmpty() ? "This cluster has no secret. On Linux, send this"
 				: "Send 'omnipaxos.transport.secret' in the header %s. Or, on Linux, send this".formatted(SECRET))
-				+ " to a loopback address of the node, as the user that runs it, and without a proxy";
+				+ " to a loopback address of the node, as the user that runs it, and without a proxy"
+				+ (this.secrets.isEmpty() ? OPEN_THE_ENDPOINT : "");
 	}
 
 	private @Nullable String nameOf(Caller caller) {
