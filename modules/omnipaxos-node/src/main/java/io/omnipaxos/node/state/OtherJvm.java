@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -73,10 +74,13 @@ final class OtherJvm {
 	}
 
 	private static void run(Path options, Path input, Path output) throws IOException {
+		// Turkish has its own rules for upper and lower case.
+		Locale other = "i".toUpperCase(Locale.getDefault()).equals("I") ? Locale.forLanguageTag("tr-TR") : Locale.US;
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=0",
-				"-Duser.timezone=Pacific/Chatham", "-Duser.language=tr", "-Duser.country=TR", "@" + options,
-				OtherJvm.class.getName(), input.toString(), output.toString())
+				"-Duser.timezone=Pacific/Chatham", "-Duser.language=" + other.getLanguage(),
+				"-Duser.country=" + other.getCountry(), "@" + options, OtherJvm.class.getName(), input.toString(),
+				output.toString())
 			.inheritIO()
 			.start();
 		try {
