@@ -145,7 +145,7 @@ class InheritedNodeTests {
 	private void load(ConfigurableEnvironment environment, String folder, String settings) throws IOException {
 		Path root = Files.createDirectories(this.directory.resolve(folder));
 		Files.writeString(root.resolve("application.properties"),
-				APPLICATION.replace("DIR", this.directory.toString()) + settings.replace(' ', '\n'));
+				APPLICATION.replace("DIR", this.directory.toString().replace('\\', '/')) + settings.replace(' ', '\n'));
 		for (String profile : List.of("third", "latest", "cluster-test")) {
 			Files.writeString(root.resolve("application-%s.properties".formatted(profile)), "omnipaxos.server.pid=3");
 		}

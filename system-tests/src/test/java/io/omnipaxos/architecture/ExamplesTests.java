@@ -1,5 +1,6 @@
 package io.omnipaxos.architecture;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +67,8 @@ class ExamplesTests {
 	}
 
 	private static boolean hasATest(Path folder) {
-		Path tests = Path.of(folder.toString().replace("src/main/java", "src/test/java"));
+		Path tests = Path
+			.of(folder.toString().replace(File.separatorChar, '/').replace("src/main/java", "src/test/java"));
 		return Files.isDirectory(tests) && classesOf(tests).anyMatch((file) -> file.toString().endsWith("Tests.java"));
 	}
 

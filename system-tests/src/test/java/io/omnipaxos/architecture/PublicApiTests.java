@@ -1,5 +1,6 @@
 package io.omnipaxos.architecture;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ class PublicApiTests {
 		try (Stream<Path> files = Files.walk(classes)) {
 			List<String> names = new ArrayList<>(files.map((file) -> classes.relativize(file).toString())
 				.filter((file) -> file.endsWith(".class") && !file.endsWith("-info.class"))
-				.map((file) -> file.replace(".class", "").replace('/', '.'))
+				.map((file) -> file.replace(".class", "").replace(File.separatorChar, '.'))
 				.filter((name) -> INTERNAL.stream().noneMatch(name::contains))
 				.toList());
 			return PublicApi.of(classes.toString(), names);

@@ -1,5 +1,6 @@
 package io.omnipaxos.architecture;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -66,7 +67,8 @@ class TidyTests {
 	}
 
 	private static Stream<JavaSource> mainSources() {
-		return SOURCES.stream().filter((source) -> source.path().toString().contains("src/main"));
+		return SOURCES.stream()
+			.filter((source) -> source.path().toString().contains(Path.of("src", "main").toString()));
 	}
 
 	private static List<String> linesWhere(Predicate<String> condition) {

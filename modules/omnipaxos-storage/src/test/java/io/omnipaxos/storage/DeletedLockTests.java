@@ -11,6 +11,8 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +28,7 @@ class DeletedLockTests {
 
 	@ParameterizedTest
 	@CsvSource({ "FILE, lock", "ROCKSDB, LOCK" })
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows may keep the name of an open file")
 	void aStorageWhoseLockWasDeletedWritesNothingThatAnotherProcessCouldOverwrite(Storages kind, String lock)
 			throws IOException {
 		String place = kind.place(this.directory);

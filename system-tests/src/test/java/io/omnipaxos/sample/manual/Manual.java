@@ -1,5 +1,6 @@
 package io.omnipaxos.sample.manual;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class Manual {
 			return Stream
 				.concat(Stream.of("README.md", SAMPLE),
 						docs.sorted()
-							.map((page) -> ROOT.relativize(page).toString())
+							.map((page) -> ROOT.relativize(page).toString().replace(File.separatorChar, '/'))
 							.filter((page) -> page.endsWith(".md")))
 				.toList();
 		}

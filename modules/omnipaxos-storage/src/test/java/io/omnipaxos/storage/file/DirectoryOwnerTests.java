@@ -16,6 +16,8 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageOp;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +31,7 @@ class DirectoryOwnerTests {
 	private Path directory;
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows may keep the name of an open file")
 	void theEarlierOwnerConfirmsAndChangesNothing() throws IOException {
 		try (FileStorageFactory first = open(); Storage earlier = first.open("votes")) {
 			earlier.write(session(1));

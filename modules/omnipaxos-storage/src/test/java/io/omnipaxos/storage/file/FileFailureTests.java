@@ -27,6 +27,8 @@ import io.omnipaxos.test.storage.SmallDisk;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.omnipaxos.test.storage.StorageSamples.ballot;
@@ -331,6 +333,7 @@ class FileFailureTests {
 
 	/** Systems allow a process to write to deleted files, and lose the data. */
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows may keep the name of an open file")
 	void aLogWhoseFilesWereDeletedTakesNoMore() throws IOException {
 		try (StorageFactory factory = open(); Storage storage = factory.open(LOG)) {
 			Files.delete(node().resolve("log-1/segment-0000000001"));

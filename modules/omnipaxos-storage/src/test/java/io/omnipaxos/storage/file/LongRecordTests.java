@@ -17,6 +17,8 @@ import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.storage.internal.disk.Disk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.omnipaxos.test.storage.StorageSamples.bytes;
@@ -58,6 +60,7 @@ class LongRecordTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows gets no direct I/O")
 	void whatTheDiskDoesNotTakePastTheCacheGoesThroughIt() throws IOException {
 		Path file = Files.createFile(this.directory.resolve("segment"));
 		AtomicInteger tries = new AtomicInteger();

@@ -18,6 +18,8 @@ import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -98,6 +100,7 @@ class H2CopyTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows may keep the name of an open file")
 	void aLogWhoseDatabaseWasDeletedTakesNoMoreWrites() {
 		try (Storage log = open().open("kv")) {
 			log.write(promise(ALONE, 1));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -198,7 +197,7 @@ class H2RecoveryTests {
 	}
 
 	private void copy(String from, String to) throws IOException {
-		Files.copy(file(from), file(to), StandardCopyOption.REPLACE_EXISTING);
+		LockedFiles.copy(file(from), file(to));
 	}
 
 	private int lastCommit(String name) throws SQLException {

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -208,6 +210,7 @@ class JournalTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no permissions of POSIX")
 	void theJournalIsAsPrivateAsItsDatabase() throws Exception {
 		Files.setPosixFilePermissions(this.live.resolve("node.mv.db"), PosixFilePermissions.fromString("rw-------"));
 
@@ -238,7 +241,7 @@ class JournalTests {
 		Path copy = Files.createTempDirectory(this.directory, "copy");
 		for (String name : List.of("node.mv.db", JOURNAL, COUNTS)) {
 			if (!List.of(omitted).contains(name)) {
-				Files.copy(this.live.resolve(name), copy.resolve(name));
+				LockedFiles.copy(this.live.resolve(name), copy.resolve(name));
 			}
 		}
 		return copy;

@@ -27,7 +27,7 @@ public final class PowerCuts extends FilePathWrapper {
 
 	private static final int BLOCK = 4096;
 
-	private static final Map<String, Consumer<Disk>> observers = new ConcurrentHashMap<>();
+	private static final Map<Path, Consumer<Disk>> observers = new ConcurrentHashMap<>();
 
 	/**
 	 * Returns the URL of a new database on this disk.
@@ -35,7 +35,7 @@ public final class PowerCuts extends FilePathWrapper {
 	 */
 	static String newDatabase(Path name, Consumer<Disk> beforeSync) {
 		FilePath.register(new PowerCuts());
-		observers.put(name + ".mv.db", beforeSync);
+		observers.put(Path.of(name + ".mv.db"), beforeSync);
 		return "jdbc:h2:cut:" + name;
 	}
 
@@ -47,7 +47,7 @@ public final class PowerCuts extends FilePathWrapper {
 	@Override
 	public FileChannel open(String mode) throws IOException {
 		String file = getBase().toString();
-		Consumer<Disk> observer = observers.remove(file);
+		Consumer<Disk> observer = observers.remove(Path.of(file));
 		return (observer != null) ? new Disk(super.open(mode), Path.of(file + ".synced"), observer) : super.open(mode);
 	}
 

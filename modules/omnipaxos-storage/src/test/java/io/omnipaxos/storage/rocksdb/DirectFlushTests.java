@@ -15,6 +15,8 @@ import io.omnipaxos.test.storage.SmallDisk;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.omnipaxos.test.storage.StorageSamples.bytes;
@@ -45,6 +47,7 @@ class DirectFlushTests {
 	}
 
 	@Test
+	@EnabledOnOs(value = OS.LINUX, disabledReason = "Only Linux has ramfs")
 	void aFileSystemThatHasNoOtherWayIsWrittenThroughThePageCache() throws Exception {
 		Path mountPoint = Files.createDirectory(this.directory.resolve("memory"));
 		Assumptions.assumeTrue(run("mount", "-t", "ramfs", "ramfs", mountPoint.toString()),
