@@ -108,23 +108,15 @@ class GettingStartedIT {
 	 * @return the executable jar in it
 	 */
 	private Path unpackedSample() throws IOException {
-		Files.copy(Manual.ROOT.resolve("run-cluster"), this.directory.resolve("run-cluster"));
-		Path target = Files.createDirectories(this.directory.resolve("sample-kv-app/target"));
-		Path jar = Files.createLink(target.resolve("sample-kv-app.jar"), SAMPLE);
-		Files.createFile(target.resolve("run-cluster.built"));
+		Path jar = Launcher.installWithSample(this.directory);
 		Matcher toml = TOML.matcher(Files.readString(Manual.ROOT.resolve("docs/reference/properties.md")));
 		assertThat(toml.find()).isTrue();
 		Files.writeString(this.directory.resolve("sample-kv-app/node2.toml"), toml.group(1));
 		List<String> program = UnpackedSample.program();
 		Path unpacked = Path.of(program.get(program.size() - 1)).getParent();
 		try (Terminal terminal = new Terminal(this.directory, Map.of())) {
-			terminal
-				.type("""
-						APP=sample-kv-app/target/app
-						cp -al '%s' $APP
-						eval "$(sed -n '/^name_archive/,/^}/p' run-cluster)" && name_archive && mv $APP/classes.jsa "$archive"
-						"""
-					.formatted(unpacked));
+			terminal.type("cd sample-kv-app/target && cp -al '%s' app && mv app/classes.jsa app/classes-%s.jsa"
+				.formatted(unpacked, Runtime.version()));
 		}
 		return jar;
 	}

@@ -6,11 +6,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,63 +19,49 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 @Tag("long")
 class RunClusterTests {
 
-	/** With {@code sh}, which is not bash on every system. */
+	@TempDir
+	Path directory;
+
+	@BeforeEach
+	void install() throws IOException {
+		Launcher.install(this.directory);
+	}
+
 	@Test
-	void namesAnOldJdkInsteadOfCompilingWithIt(@TempDir Path directory) throws IOException {
-		assumeThat(IntStream.rangeClosed(8081, 8083)).as("ports of the nodes").allMatch(GettingStartedIT::isFree);
-		Files.copy(Manual.ROOT.resolve("run-cluster"), directory.resolve("run-cluster"));
-		Path javac = Files.createDirectories(directory.resolve("jdk/bin")).resolve("javac");
-		Files.writeString(javac, "echo javac 11.0.30");
+	void namesAnOldJdkThatCannotCompileIt() throws IOException {
+		Path javac = Files.createDirectories(this.directory.resolve("jdk/bin")).resolve("javac");
+		Files.writeString(javac, "[ $1 = -version ] && echo javac 11.0.30");
 		assertThat(javac.toFile().setExecutable(true)).isTrue();
-		try (Terminal terminal = new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()))) {
-			assertThat(terminal.type("! sh run-cluster")).contains("needs a JDK 17 or later, and found: javac 11.0.30");
+		try (Terminal terminal = new Terminal(this.directory, Map.of("JAVA_HOME", "jdk"))) {
+			assertThat(terminal.type("! ./run-cluster")).contains("needs a JDK 17 or later, and found: javac 11.0.30");
 		}
 	}
 
 	/**
 	 * As after {@code kill -9}, the process of node 9 still exists, without its command,
-	 * and its port is open. That closes once the script has found it taken.
+	 * and its port is open. That closes once the launcher has found it taken. The node
+	 * then ends, because its jar is empty.
 	 */
 	@Test
-	void restartsANodeThatIsStillEnding(@TempDir Path directory) throws IOException {
+	void restartsANodeThatIsStillEnding() throws IOException {
 		assumeThat(GettingStartedIT.isFree(8089)).as("port of the node").isTrue();
-		assumeThat(Stream.of("/bin/ps", "/usr/bin/ps").map(Path::of)).as("ps").anyMatch(Files::exists);
-		try (Terminal terminal = withJava(directory, "echo started");
+		Files.createDirectories(this.directory.resolve("sample-kv-app/data"));
+		try (Terminal terminal = new Terminal(this.directory, Map.of());
 				ServerSocket port = new ServerSocket(8089, 1, InetAddress.getLoopbackAddress())) {
 			new Thread(() -> closeAtFirstConnection(port)).start();
 
-			// To the script, a shell with these words in its command is node 1.
+			// To the launcher, a shell with these words in its command is node 1.
 			String output = terminal.type("""
 					: --node=1 ; echo $$ >sample-kv-app/data/node-1.pid
 					sleep 600 & echo $! >sample-kv-app/data/node-9.pid
-					bash run-cluster restart 9
+					./run-cluster restart 9
+					mkdir -p sample-kv-app/target/app && touch sample-kv-app/target/app/sample-kv-app.jar
+					./run-cluster restart 9
 					kill $!""");
 
-			assertThat(output).doesNotContain("is taken").contains("node 9 has ended");
+			assertThat(output).doesNotContain("is taken")
+				.containsSubsequence("no node could start again", "node 9 has ended");
 		}
-	}
-
-	/** Until a new process has become Java, it has the command of the script. */
-	@Test
-	void waitsForANodeThatIsStillBeginning(@TempDir Path directory) throws IOException {
-		assumeThat(GettingStartedIT.isFree(8089)).as("port of the node").isTrue();
-		try (Terminal terminal = withJava(directory, "[ $1 = -version ] || { sleep 1; echo started; }")) {
-			assertThat(terminal.type("""
-					: --node=1 ; echo $$ >sample-kv-app/data/node-1.pid
-					bash run-cluster restart 9
-					cat sample-kv-app/data/node-9.log""")).containsSubsequence("node 9 has ended", "started");
-		}
-	}
-
-	/** Opens a terminal in a project whose nodes run a script instead of Java. */
-	private static Terminal withJava(Path directory, String script) throws IOException {
-		Files.copy(Manual.ROOT.resolve("run-cluster"), directory.resolve("run-cluster"));
-		Files.createDirectories(directory.resolve("sample-kv-app/target/app"));
-		Files.createDirectories(directory.resolve("sample-kv-app/data"));
-		Path java = Files.createDirectories(directory.resolve("jdk/bin")).resolve("java");
-		Files.writeString(java, script);
-		assertThat(java.toFile().setExecutable(true)).isTrue();
-		return new Terminal(directory, Map.of("JAVA_HOME", directory.resolve("jdk").toString()));
 	}
 
 	private static void closeAtFirstConnection(ServerSocket port) {
@@ -89,16 +73,13 @@ class RunClusterTests {
 		}
 	}
 
-	/** Git for Windows would otherwise give the script line ends that bash can't read. */
+	/** Git for Windows would otherwise give the script line ends that sh can't read. */
 	@Test
-	void runsInACheckoutWithTheSettingsOfWindows(@TempDir Path directory) throws IOException {
-		for (String file : List.of("run-cluster", ".gitattributes")) {
-			Files.copy(Manual.ROOT.resolve(file), directory.resolve(file));
-		}
-		try (Terminal terminal = new Terminal(directory, Map.of())) {
+	void runsInACheckoutWithTheSettingsOfWindows() {
+		try (Terminal terminal = new Terminal(this.directory, Map.of())) {
 			terminal.type("git init -q && git add . && rm run-cluster && git -c core.autocrlf=true checkout -q .");
 
-			assertThat(terminal.type("bash run-cluster --help")).contains("--playground").doesNotContain("\r");
+			assertThat(terminal.type("sh run-cluster --help")).contains("--playground").doesNotContain("\r");
 		}
 	}
 
