@@ -13,13 +13,17 @@ permissions:
 
 jobs:
   change:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-24.04]
         java: [17, 25]
         command: [mvn -B -ntp verify, .ci/run]
+        include:
+          - { os: windows-latest, java: 17, command: mvn -B -ntp verify }
+          - { os: macos-latest, java: 17, command: mvn -B -ntp verify }
     steps:
       - uses: actions/checkout@v5
         with:
