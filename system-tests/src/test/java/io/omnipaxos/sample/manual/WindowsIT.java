@@ -58,7 +58,9 @@ class WindowsIT {
 				assertThat(terminal.type(READ)).contains("\"value\":42");
 			}
 			finally {
-				terminal.type("wineserver -k");
+				// One of those links leads to the root, which a search for logs would
+				// walk.
+				terminal.type("wineserver -k; wineserver -w; rm -r \"$WINEPREFIX/dosdevices\"");
 			}
 		}
 	}
