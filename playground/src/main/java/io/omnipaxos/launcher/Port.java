@@ -3,6 +3,7 @@ package io.omnipaxos.launcher;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -33,7 +34,7 @@ record Port(int id) {
 
 	boolean isTaken() {
 		try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-			socket.connect(new InetSocketAddress(HOST, number()), TIMEOUT_MILLIS);
+			socket.connect(new InetSocketAddress(InetAddress.getAllByName(HOST)[0], number()), TIMEOUT_MILLIS);
 			return true;
 		}
 		catch (IOException refused) {
