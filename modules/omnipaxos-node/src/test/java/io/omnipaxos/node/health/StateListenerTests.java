@@ -41,6 +41,8 @@ class StateListenerTests {
 
 	private final CompletableFuture<Boolean> repaired = new CompletableFuture<>();
 
+	private final CompletableFuture<Subscription> successor = new CompletableFuture<>();
+
 	@BeforeEach
 	void restart() {
 		try (OmniPaxosNode before = build()) {
@@ -115,6 +117,20 @@ class StateListenerTests {
 	}
 
 	@Test
+	void aFailureAlsoCountsAgainIfThatSuccessorCameBeforeItsEnd() {
+		this.repaired.complete(true);
+		Subscription store = this.log.follow(0, this::followAgainAndFail);
+		store.read(() -> 1).join();
+		this.health.includeNewListeners();
+		this.log.append("new").join();
+		assertThat(store.ended()).failsWithin(Patience.LIMIT);
+		awaitHealth(null);
+
+		this.successor.join().close();
+		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@Test
 	void aNamedStoreIsOnlyReplacedByItsName() {
 		failedStore(FollowOptions.DEFAULT.named("store"));
 		this.repaired.complete(true);
@@ -171,6 +187,13 @@ class StateListenerTests {
 
 	private void apply(LogEntry<String> entry) {
 		failingAt("new").onEntry(entry);
+	}
+
+	private void followAgainAndFail(LogEntry<String> entry) {
+		if (entry instanceof LogEntry.Decided<String> decided && decided.value().equals("new")) {
+			this.successor.complete(this.log.follow(0, this::applyOnceRepaired));
+		}
+		apply(entry);
 	}
 
 	private void applyOnceRepaired(LogEntry<String> entry) {

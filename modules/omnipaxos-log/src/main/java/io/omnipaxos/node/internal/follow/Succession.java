@@ -51,11 +51,15 @@ final class Succession {
 			return null;
 		}
 		this.vacancies.remove(filled.key());
-		if (!filled.closed() && !next.isNamed()) {
-			this.guessed.put(subscription.key(), filled);
-		}
-		subscription.succeed(filled.report());
+		fill(filled, subscription);
 		return filled.key();
+	}
+
+	private void fill(Vacancy vacancy, LogSubscription<?> successor) {
+		if (!vacancy.closed() && !successor.report().isNamed()) {
+			this.guessed.put(successor.key(), vacancy);
+		}
+		successor.succeed(vacancy.report());
 	}
 
 	/**
@@ -71,7 +75,7 @@ final class Succession {
 			return false;
 		}
 		if (successor != null && !successor.isClosed()) {
-			successor.succeed(last);
+			fill(new Vacancy(key, last, subscription.isDismissed()), successor);
 			return true;
 		}
 		if (wasOpen || this.vacancies.containsKey(key)) {
