@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +47,8 @@ final class Sample {
 		if (extraction.waitFor() != 0) {
 			throw new Failure("%s can't be unpacked. Delete it, so that it is built again".formatted(Build.JAR));
 		}
-		Files.move(unfinished, DIRECTORY);
+		// The extraction gives the directory the time of the release.
+		Files.setLastModifiedTime(Files.move(unfinished, DIRECTORY), FileTime.from(Instant.now()));
 	}
 
 	private static void delete(Path directory) throws IOException {
