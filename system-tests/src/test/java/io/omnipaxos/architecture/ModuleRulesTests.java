@@ -69,7 +69,7 @@ class ModuleRulesTests {
 					List.of("core", "support", "node", "spring", "autoconfigure", "bucket4j")), //
 			Map.entry("omnipaxos-spring-boot-starter-session",
 					List.of("core", "support", "node", "spring", "autoconfigure", "session")), //
-			Map.entry("playground", List.of("playground", "launcher")), //
+			Map.entry("playground", List.of("playground")), //
 			Map.entry("sample-kv-app", List.of("core", "node", "work", "spring", "autoconfigure", "sample.kv")));
 
 	/** Internal packages of other modules that a module may use. */

@@ -11,7 +11,7 @@ import org.springframework.util.FileSystemUtils;
 /** Puts {@code run-cluster} into a directory that stands for a clone of the project. */
 final class Launcher {
 
-	private static final String SOURCES = "playground/src/main/java/io/omnipaxos/launcher";
+	private static final String SOURCES = "playground/src/main/java/io/omnipaxos/playground/launcher";
 
 	private Launcher() {
 	}

@@ -1,4 +1,4 @@
-package io.omnipaxos.launcher;
+package io.omnipaxos.playground.launcher;
 
 /** Ends the launcher with a message for its user, and without a stack trace. */
 final class Failure extends RuntimeException {

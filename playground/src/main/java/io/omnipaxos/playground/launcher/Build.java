@@ -1,4 +1,4 @@
-package io.omnipaxos.launcher;
+package io.omnipaxos.playground.launcher;
 
 import java.io.BufferedReader;
 import java.io.File;

@@ -5,6 +5,6 @@
  * so it uses nothing but the JDK.
  */
 @NullMarked
-package io.omnipaxos.launcher;
+package io.omnipaxos.playground.launcher;
 
 import org.jspecify.annotations.NullMarked;

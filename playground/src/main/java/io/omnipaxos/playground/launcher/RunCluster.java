@@ -1,4 +1,4 @@
-package io.omnipaxos.launcher;
+package io.omnipaxos.playground.launcher;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
