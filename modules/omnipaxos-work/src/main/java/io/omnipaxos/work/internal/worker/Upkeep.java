@@ -125,16 +125,21 @@ final class Upkeep {
 		return new BacklogReport(this.worker, methods);
 	}
 
-	/** Steps with a timeout are interrupted when their work is cancelled. */
+	/**
+	 * When its work is cancelled, a step with a timeout is interrupted, and one that
+	 * waits for a connection does not begin. The caller can only tell a run that has
+	 * already begun on its own node.
+	 */
 	private CompletableFuture<?> noticeCancellations() {
-		List<Journal> timed = this.runs.inProgress.values()
+		List<Journal> waiting = this.runs.inProgress.values()
 			.stream()
-			.filter((run) -> !run.cancelled.isDone() && run.attempts.stream().anyMatch(Attempt::hasTimeout))
+			.filter((run) -> !run.cancelled.isDone())
+			.filter((run) -> run.isQueued() || run.attempts.stream().anyMatch(Attempt::hasTimeout))
 			.toList();
-		if (timed.isEmpty()) {
+		if (waiting.isEmpty()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		return this.table.readLocal((works) -> timed.stream().filter((run) -> {
+		return this.table.readLocal((works) -> waiting.stream().filter((run) -> {
 			Work work = works.works().get(run.work.id());
 			return work != null && work.cancelling;
 		}).toList()).thenAccept((cancelled) -> cancelled.forEach(Journal::cancel));
