@@ -200,7 +200,7 @@ final class PositionTable {
 			}
 			catch (DataAccessException ex) {
 				logger.warn("If this process is killed, H2 may keep the position of a projection and lose what it has"
-						+ " written: add ;WRITE_DELAY=0 to the URL of the database", ex);
+						+ " written. To prevent that, give the user of the data source admin rights", ex);
 			}
 		}
 		return server;
