@@ -40,9 +40,14 @@ final class ChunkCache {
 		return this.chunks.get(place);
 	}
 
-	/** Counts a chunk as unread, and returns the cost of all those. For any thread. */
-	long expect(Chunk chunk) {
-		return this.unread.addAndGet(chunk.cost());
+	/** Counts a chunk as unread. For any thread. */
+	void expect(Chunk chunk) {
+		this.unread.addAndGet(chunk.cost());
+	}
+
+	/** Returns the cost of all unread chunks. For any thread. */
+	long unread() {
+		return this.unread.get();
 	}
 
 	/** No longer counts a chunk as unread. */

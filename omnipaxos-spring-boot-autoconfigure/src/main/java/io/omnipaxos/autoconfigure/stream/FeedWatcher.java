@@ -93,8 +93,9 @@ final class FeedWatcher implements Watcher<Object> {
 			tell(() -> this.feeds.postpone(this.feed, needed));
 			return;
 		}
+		this.feeds.expect(chunk);
 		// The chunk itself does not count, or each large one would end the watch.
-		boolean last = this.produced - this.taken.get() > this.feeds.announce(chunk);
+		boolean last = this.produced - this.taken.get() > this.feeds.readAhead();
 		this.produced += chunk.cost();
 		if (last) {
 			stop();

@@ -64,13 +64,18 @@ final class Feeds {
 		return this.room;
 	}
 
+	/** Counts a new chunk as unread. */
+	void expect(Chunk chunk) {
+		this.cache.expect(chunk);
+	}
+
 	/**
-	 * Counts a new chunk, and returns how far its watcher may be ahead, so that all
-	 * unread chunks fit. Few watchers are ahead at once, so they can use the other half
-	 * of the cache. With its share alone, each of many would begin anew every few events.
+	 * Returns how many bytes a watcher may be ahead of its clients, so that all unread
+	 * chunks fit. Few watchers are ahead at once, so they can use the other half of the
+	 * cache. If each had only its share, many watches would restart every few events.
 	 */
-	long announce(Chunk chunk) {
-		return (this.cache.expect(chunk) < this.cacheSize / 2) ? MAX_READ_AHEAD : this.share;
+	long readAhead() {
+		return (this.cache.unread() < this.cacheSize / 2) ? MAX_READ_AHEAD : this.share;
 	}
 
 	/** Takes a chunk of a watcher whose feed has ended. */
