@@ -1,5 +1,6 @@
 package io.omnipaxos.simulation.internal.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
@@ -163,7 +164,7 @@ public final class SimulatedDisk extends FileSystem {
 	 */
 	public void release() {
 		String ended = this.mount.toString();
-		System.getProperties().keySet().removeIf((key) -> key.toString().contains(ended + "/"));
+		System.getProperties().keySet().removeIf((key) -> key.toString().contains(ended + File.separator));
 		this.mount = nextMount();
 		this.open = 0;
 	}

@@ -24,7 +24,7 @@ class SimulatedDiskTests {
 
 		assertThatExceptionOfType(StorageException.class)
 			.isThrownBy(() -> new FileStorageFactory(disk.getPath("/data"), "cluster", new NodeId(1), 32 << 10))
-			.withMessageStartingWith("The directory /data can't be used: ")
+			.withMessageStartingWith("The directory %s can't be used: ", disk.getPath("/data"))
 			.withMessageContaining("Input/output error")
 			.withMessageNotContaining("link");
 	}

@@ -83,7 +83,8 @@ public final class Disk {
 	 * the file system can do that.
 	 */
 	public static void syncDirectory(Path directory) throws IOException {
-		if (!WINDOWS) {
+		// Windows can't open a directory, but a simulated disk on Windows can.
+		if (directory.getFileSystem().getSeparator().equals("/")) {
 			CalmIo.apart(() -> {
 				try (FileChannel channel = open(directory, StandardOpenOption.READ)) {
 					DirectorySync.force(channel, directory);
