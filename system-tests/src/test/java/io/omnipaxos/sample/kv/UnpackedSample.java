@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.released.PreviousRelease;
 import io.omnipaxos.test.FreePorts;
+import org.junit.jupiter.api.condition.OS;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -72,7 +73,10 @@ public final class UnpackedSample {
 				if (!Files.exists(unpacked) || !Files.exists(SOURCE) || Files.mismatch(SOURCE, jar) >= 0) {
 					FileSystemUtils.deleteRecursively(DIRECTORY);
 					run("-Djarmode=tools", "-jar", jar.toString(), "extract", "--destination", DIRECTORY.toString());
-					serve(List.of("-XX:ArchiveClassesAtExit=" + ARCHIVE, "-jar", unpacked.toString()));
+					// On Windows, a node can only be killed, and then writes no archive.
+					if (!OS.WINDOWS.isCurrentOs()) {
+						serve(List.of("-XX:ArchiveClassesAtExit=" + ARCHIVE, "-jar", unpacked.toString()));
+					}
 					Files.copy(jar, SOURCE);
 				}
 			}
