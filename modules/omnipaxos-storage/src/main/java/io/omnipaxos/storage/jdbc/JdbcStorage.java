@@ -35,6 +35,8 @@ public final class JdbcStorage implements Storage {
 
 	private final @Nullable Journal journal;
 
+	private final Sweeper sweeper;
+
 	private final TableReader reader;
 
 	private final ReadableLog log;
@@ -45,10 +47,12 @@ public final class JdbcStorage implements Storage {
 
 	private @Nullable StoredSnapshot staged;
 
-	private JdbcStorage(Database database, TableWriter writer, @Nullable Journal journal, Runnable onClose) {
+	private JdbcStorage(Database database, TableWriter writer, @Nullable Journal journal, Sweeper sweeper,
+			Runnable onClose) {
 		this.database = database;
 		this.writer = writer;
 		this.journal = journal;
+		this.sweeper = sweeper;
 		this.reader = new TableReader(database, writer.row(), journal);
 		this.log = new ReadableLog(writer.row().name(), writer.row().header());
 		this.onClose = onClose;
@@ -58,13 +62,22 @@ public final class JdbcStorage implements Storage {
 	/**
 	 * Opens a log whose owner no longer exists, and creates the log if necessary.
 	 * @param checkpoints delays the checkpoints of a journal, or {@code null} for none
+	 * @param sweeps delays the sweeps between the writes
 	 * @param onClose called once, when the log is closed
 	 */
 	static JdbcStorage open(Database database, NodeIdentity identity, String log, @Nullable Executor checkpoints,
-			Runnable onClose) {
+			Executor sweeps, Runnable onClose) {
 		TableWriter writer = new TableWriter(database, identity, log);
+		Sweeper sweeper = new Sweeper(writer, sweeps);
 		try {
 			JournalRecovery.recover(writer);
+			if (writer.row().header().state().compactedIndex() > 0) {
+				// A crash may have interrupted the sweeps.
+				database.undisturbed(() -> {
+					sweeper.sweep();
+					return sweeper;
+				});
+			}
 		}
 		catch (RuntimeException ex) {
 			database.close(writer::close);
@@ -72,7 +85,7 @@ public final class JdbcStorage implements Storage {
 		}
 		DatabaseFile file = writer.file();
 		Journal journal = (file != null && checkpoints != null) ? new Journal(writer, file, checkpoints) : null;
-		return new JdbcStorage(database, writer, journal, onClose);
+		return new JdbcStorage(database, writer, journal, sweeper, onClose);
 	}
 
 	@Override
@@ -85,6 +98,7 @@ public final class JdbcStorage implements Storage {
 		WritePlan plan = WritePlan.of(this.log.header(), this.staged, ops);
 		this.log.change(plan.after(), () -> write(plan));
 		this.staged = plan.staged();
+		this.sweeper.wake();
 	}
 
 	private void write(WritePlan plan) {
@@ -139,6 +153,7 @@ public final class JdbcStorage implements Storage {
 			if (this.journal != null) {
 				this.journal.close();
 			}
+			this.writer.eraseReplacedSnapshot();
 			this.writer.close();
 			this.onClose.run();
 		});

@@ -171,7 +171,8 @@ public final class JdbcStorageFactory implements StorageFactory {
 
 	@Override
 	public synchronized Storage open(String log) {
-		Storage opened = JdbcStorage.open(database(), this.identity, log, this.checkpoints, this.reads::closed);
+		Storage opened = JdbcStorage.open(database(), this.identity, log, this.checkpoints, Sweeper.AFTER_A_PAUSE,
+				this.reads::closed);
 		this.reads.opened();
 		return opened;
 	}

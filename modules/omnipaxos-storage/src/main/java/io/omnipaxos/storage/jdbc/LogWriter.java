@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes a log on its reserved connection, with one transaction for each batch. Compacted
- * entries and replaced snapshots are deleted by a {@link Sweep} with each write.
+ * entries and replaced snapshots are deleted by a {@link Sweep} with each write, and by
+ * the {@link Sweeper} between them.
  */
 final class LogWriter {
 
@@ -32,10 +33,10 @@ final class LogWriter {
 
 	private LogRow row;
 
-	private boolean lost;
+	private volatile boolean lost;
 
 	/** Whether obsolete rows may be left, possibly from before the last restart. */
-	private boolean sweeping = true;
+	private volatile boolean sweeping = true;
 
 	/** Whether rows of a replaced snapshot are known to be left. */
 	private boolean sweepingSnapshot;
@@ -78,15 +79,28 @@ final class LogWriter {
 			update(after);
 		});
 		this.row = this.row.written(after);
-		// The tables have to shrink under any load. And a snapshot may have data that
-		// were erased, so it must not wait for further writes.
-		while (this.sweepingSnapshot || (this.sweeping && this.addedBytes >= Sweep.BYTES)) {
-			transaction(() -> {
-				checkOwner();
-				sweep(plan.after());
-			});
+		// The tables have to shrink under any load.
+		while (this.sweeping && this.addedBytes >= Sweep.BYTES) {
+			sweep();
 			this.addedBytes -= Sweep.BYTES;
 		}
+	}
+
+	/** Returns whether obsolete rows may be left that it can delete. For any thread. */
+	boolean canSweep() {
+		return this.sweeping && !this.lost;
+	}
+
+	boolean hasReplacedSnapshot() {
+		return this.sweepingSnapshot;
+	}
+
+	/** Deletes some obsolete rows in a transaction of their own. */
+	void sweep() throws SQLException {
+		transaction(() -> {
+			checkOwner();
+			sweep(this.row.header());
+		});
 	}
 
 	/** Deletes a snapshot that was never installed, as the next one gets its number. */

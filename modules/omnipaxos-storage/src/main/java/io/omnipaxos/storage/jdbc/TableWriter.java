@@ -13,13 +13,17 @@ import io.omnipaxos.storage.format.LogHeader;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.format.WritePlan;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Owns a log, and writes its tables with one {@link LogWriter} after the other. Writes
  * are numbered, so that the next connection shows whether the previous attempt succeeded.
- * For one thread at a time.
+ * Thread-safe.
  */
 final class TableWriter {
+
+	private static final Logger logger = LoggerFactory.getLogger(TableWriter.class);
 
 	private final Database database;
 
@@ -29,7 +33,12 @@ final class TableWriter {
 
 	private final String failure;
 
-	private LogWriter writer;
+	private volatile LogWriter writer;
+
+	/** After a failed sync, a later one could succeed without the data. */
+	private volatile @Nullable Throwable failedSweep;
+
+	private volatile boolean closed;
 
 	/** Claims a log whose owner no longer exists, and creates the log if necessary. */
 	TableWriter(Database database, NodeIdentity identity, String log) {
@@ -55,7 +64,12 @@ final class TableWriter {
 	 * @param journal generation of the journal that takes the next writes, or
 	 * {@link JournaledHeader#NO_JOURNAL}
 	 */
-	void write(WritePlan plan, long journal) {
+	synchronized void write(WritePlan plan, long journal) {
+		Throwable failed = this.failedSweep;
+		if (failed != null) {
+			throw (failed instanceof SQLException ex) ? SqlFailures.describe(this.failure, this.database.dialect(), ex)
+					: new StorageException("%s: %s".formatted(this.failure, failed.getMessage()), failed);
+		}
 		long target = row().writeCount() + 1;
 		if (this.file != null) {
 			this.file.checkIsThere();
@@ -102,8 +116,43 @@ final class TableWriter {
 		write(new WritePlan(0, WritePlan.NOWHERE, end, entries, List.of(), after, null), JournaledHeader.NO_JOURNAL);
 	}
 
+	/** Returns whether {@link #sweep} has something to do. Waits for no write. */
+	boolean canSweep() {
+		return !this.closed && this.failedSweep == null && this.writer.canSweep();
+	}
+
+	/**
+	 * Deletes some obsolete rows. The next write deals with a failure as with its own: it
+	 * takes another connection, or fails.
+	 */
+	synchronized void sweep() {
+		if (!canSweep()) {
+			return;
+		}
+		try {
+			this.writer.sweep();
+		}
+		catch (SQLException | RuntimeException | Error ex) {
+			if (!(ex instanceof SQLException sql && SqlFailures.isPassing(sql) && this.writer.isLost())) {
+				this.failedSweep = ex;
+			}
+			logger.warn("Log {} keeps some compacted rows until its next write or start: {}", row().name(),
+					(ex instanceof SQLException sql) ? SqlFailures.reasonOf(sql) : ex.toString());
+		}
+	}
+
+	/**
+	 * Deletes the rest of a replaced snapshot, which may have data that were erased.
+	 */
+	synchronized void eraseReplacedSnapshot() {
+		while (canSweep() && this.writer.hasReplacedSnapshot()) {
+			sweep();
+		}
+	}
+
 	/** Releases the ownership of the log, and returns the connection. */
-	void close() {
+	synchronized void close() {
+		this.closed = true;
 		this.writer.release();
 		if (this.file != null) {
 			this.file.close();

@@ -2,7 +2,9 @@ package io.omnipaxos.storage.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.stream.LongStream;
 
 import javax.sql.DataSource;
@@ -33,6 +35,7 @@ import static io.omnipaxos.test.storage.StorageSamples.command;
 import static io.omnipaxos.test.storage.StorageSamples.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /** Obsolete rows are deleted a few megabytes at a time, on each database. */
 @Tag("full")
@@ -41,6 +44,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class SweepTests {
 
 	private static final Payload LARGE = bytes(900_000, 1);
+
+	private final Queue<Runnable> sweeps = new ArrayDeque<>();
 
 	private final DataSource dataSource;
 
@@ -79,11 +84,78 @@ class SweepTests {
 
 			SnapshotId second = stage(storage, new SnapshotId(0, 2), 3);
 			storage.write(List.of(new InstallSnapshot(second, sessions(1, 1))));
+			assertThat(stored("omnipaxos_snapshot")).as("the write deletes only a piece").isEqualTo(4);
+			runSweeps();
 			assertThat(stored("omnipaxos_snapshot")).isEqualTo(3);
 			assertThat(storage.snapshot(second, 0, LARGE.size())).isEqualTo(LARGE);
 
 			storage.write(List.of(new Trim(3, sessions(1, 1))));
+			runSweeps();
 			assertThat(stored("omnipaxos_snapshot")).isZero();
+		}
+	}
+
+	@Test
+	void anIdleLogDeletesWhatACrashHasLeft() throws SQLException {
+		try (Storage crashed = open()) {
+			replaceALargeSnapshot(crashed);
+			LogRows.disown(this.dataSource, "orders");
+
+			try (Storage storage = new JdbcStorageFactory(this.dataSource, "shop", new NodeId(1)).open("orders")) {
+				await().untilAsserted(() -> assertThat(stored("omnipaxos_snapshot")).isOne());
+				assertThat(storage.snapshot(new SnapshotId(0, 2), 0, LARGE.size())).isEqualTo(LARGE);
+			}
+		}
+	}
+
+	@Test
+	void closingDeletesTheRestOfAReplacedSnapshot() throws SQLException {
+		try (Storage storage = open()) {
+			replaceALargeSnapshot(storage);
+		}
+
+		assertThat(stored("omnipaxos_snapshot")).isOne();
+		runSweeps();
+	}
+
+	@Test
+	void aSweepThatTheDatabaseRefusesFailsTheNextWrite() throws SQLException {
+		FaultyDataSource faulty = new FaultyDataSource(this.dataSource);
+		try (Storage storage = open(faulty.dataSource())) {
+			replaceALargeSnapshot(storage);
+			faulty.failAt(1, FaultyDataSource.Fault.REFUSED);
+			runSweeps();
+
+			assertThatExceptionOfType(StorageException.class)
+				.isThrownBy(() -> storage.write(List.of(new Append(3, large(3, 4)))))
+				.withMessageContaining("No space left");
+		}
+	}
+
+	@Test
+	void aSweepThatLosesItsConnectionContinuesAfterTheNextWrite() throws SQLException {
+		FaultyDataSource faulty = new FaultyDataSource(this.dataSource);
+		try (Storage storage = open(faulty.dataSource())) {
+			replaceALargeSnapshot(storage);
+			faulty.failAt(1, FaultyDataSource.Fault.STATEMENT_LOST);
+			runSweeps();
+
+			storage.write(List.of(new Append(3, large(3, 4))));
+			runSweeps();
+			assertThat(stored("omnipaxos_snapshot")).isOne();
+		}
+	}
+
+	private void replaceALargeSnapshot(Storage storage) throws SQLException {
+		storage.write(List.of(new Append(0, large(0, 3)), new SetDecided(3, sessions(1, 1))));
+		storage.write(List.of(new InstallSnapshot(stage(storage, new SnapshotId(0, 1), 10), sessions(1, 1))));
+		storage.write(List.of(new InstallSnapshot(stage(storage, new SnapshotId(0, 2), 1), sessions(1, 1))));
+		assertThat(stored("omnipaxos_snapshot")).isGreaterThan(7);
+	}
+
+	private void runSweeps() {
+		while (!this.sweeps.isEmpty()) {
+			this.sweeps.remove().run();
 		}
 	}
 
@@ -128,7 +200,16 @@ class SweepTests {
 	}
 
 	private Storage open() {
-		return new JdbcStorageFactory(this.dataSource, "shop", new NodeId(1)).open("orders");
+		return open(this.dataSource);
+	}
+
+	/** The sweeps between its writes only run when the test says so. */
+	private Storage open(DataSource source) {
+		SharedConnection reads = new SharedConnection();
+		reads.opened();
+		return JdbcStorage.open(new Database(source, JdbcStorageFactory.dialectOf(source), reads, System::nanoTime),
+				new JdbcStorageFactory(source, "shop", new NodeId(1)).identity(), "orders", null, this.sweeps::add,
+				reads::closed);
 	}
 
 	private static List<Entry> large(long from, long to) {
