@@ -146,6 +146,7 @@ final class Database {
 			lent.setAutoCommit(false);
 			lent.changeSession(this.dialect::makeDurable);
 			lent.changeSession(this.dialect::makeLasting);
+			lent.changeSession(this.dialect::skipStatistics);
 			LogRow row = this.dialect.writing(() -> {
 				LogRow written = work.on(lent.connection());
 				lent.connection().commit();

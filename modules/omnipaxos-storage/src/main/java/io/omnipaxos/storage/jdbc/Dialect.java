@@ -79,6 +79,14 @@ interface Dialect {
 	}
 
 	/**
+	 * Configures a session so that its commits gather no statistics, if they would.
+	 * @return statements that restore the settings of the session
+	 */
+	default List<String> skipStatistics(Connection connection) throws SQLException {
+		return List.of();
+	}
+
+	/**
 	 * Returns when everything that was committed on the connection is on the disk. This
 	 * is immediate if commits are synchronous, or if nothing more can be done.
 	 */

@@ -137,6 +137,22 @@ final class H2Dialect implements Dialect {
 		return List.of();
 	}
 
+	/**
+	 * After some thousand changes of a table, a commit of H2 analyses a thousand of its
+	 * rows, which may be hundreds of megabytes. It leaves that out in a session that has
+	 * a query timeout. {@code ANALYZE_AUTO=0} would also change the application's plans.
+	 */
+	@Override
+	public List<String> skipStatistics(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			if (statement.getQueryTimeout() > 0) {
+				return List.of();
+			}
+			statement.execute("set query_timeout " + Integer.MAX_VALUE);
+			return List.of("set query_timeout 0");
+		}
+	}
+
 	@Override
 	public void force(Connection connection) throws SQLException {
 		if (this.weakness == null) {
