@@ -17,7 +17,7 @@ public final class H2CommitFinder implements DatabaseEventListener {
 
 	@Override
 	public void init(String url) {
-		H2Recovery.findLastCommits(url);
+		H2Recovery.findLastCommitsBeforeOpening(url);
 	}
 
 }

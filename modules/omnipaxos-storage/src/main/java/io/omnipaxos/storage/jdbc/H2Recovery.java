@@ -9,6 +9,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -60,6 +62,9 @@ public final class H2Recovery {
 	/** Files that were checked while they were closed or did not exist. */
 	private static final Set<Path> lookedAt = new HashSet<>();
 
+	/** Files that H2 has not opened since their search, as that has left them. */
+	private static final Map<Path, Stamp> searched = new HashMap<>();
+
 	/** URLs of the databases that may have neither logs nor projections. */
 	private static final Set<String> candidates = ConcurrentHashMap.newKeySet();
 
@@ -90,7 +95,15 @@ public final class H2Recovery {
 	 * @param url URL of the database
 	 */
 	public static void findLastCommits(String url) {
-		findLastCommits(url, true);
+		findLastCommits(url, Repeat.ALWAYS);
+	}
+
+	/**
+	 * Searches because H2 is about to open the database. A search reads the whole file,
+	 * so the one that has just prepared this start is not repeated.
+	 */
+	static void findLastCommitsBeforeOpening(String url) {
+		findLastCommits(url, Repeat.IF_CHANGED);
 	}
 
 	/**
@@ -101,7 +114,7 @@ public final class H2Recovery {
 	public static void findLastCommitsOnly(DataSource dataSource) {
 		String url = urlOf(dataSource);
 		if (url != null && fileOf(url) != null) {
-			findLastCommits(url, false);
+			findLastCommits(url, Repeat.NEVER);
 		}
 	}
 
@@ -129,7 +142,7 @@ public final class H2Recovery {
 	static void findLastCommitsOnce(DataSource dataSource) {
 		String url = urlOf(dataSource);
 		if (url != null) {
-			findLastCommits(url, false);
+			findLastCommits(url, Repeat.NEVER);
 			replaceDriver(dataSource, url);
 		}
 	}
@@ -138,10 +151,10 @@ public final class H2Recovery {
 	 * Never fails, because H2 can also open the database without the search. Ignores
 	 * interrupts, which would close the channel and release H2's lock.
 	 */
-	private static void findLastCommits(String url, boolean again) {
+	private static void findLastCommits(String url, Repeat repeat) {
 		try (CalmThreads threads = new CalmThreads()) {
 			threads.call(() -> {
-				findCalmly(url, again);
+				findCalmly(url, repeat);
 				return true;
 			});
 		}
@@ -150,15 +163,15 @@ public final class H2Recovery {
 		}
 	}
 
-	private static void findCalmly(String url, boolean again) {
+	private static void findCalmly(String url, Repeat repeat) {
 		Path file = fileOf(url);
 		if (file == null) {
 			return;
 		}
 		synchronized (inUse) {
-			if (again || !lookedAt.contains(nameOf(file))) {
+			if (repeat != Repeat.NEVER || !lookedAt.contains(nameOf(file))) {
 				try {
-					if (!Files.isWritable(file) || isClosed(file.toRealPath())) {
+					if (!Files.isWritable(file) || isClosed(file.toRealPath(), repeat)) {
 						lookedAt.add(nameOf(file));
 					}
 				}
@@ -178,7 +191,10 @@ public final class H2Recovery {
 	 * Searches for the last commits, unless this process has the database open. Returns
 	 * whether it was closed.
 	 */
-	private static boolean isClosed(Path file) throws IOException {
+	private static boolean isClosed(Path file, Repeat repeat) throws IOException {
+		if (Stamp.of(file).equals(searched.remove(file)) && repeat == Repeat.IF_CHANGED) {
+			return true;
+		}
 		FileChannel known = inUse.remove(file);
 		FileChannel channel = (known != null) ? known
 				: FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -193,12 +209,15 @@ public final class H2Recovery {
 		if (known != null) {
 			// The path may refer to another file now.
 			known.close();
-			return isClosed(file);
+			return isClosed(file, repeat);
 		}
 		try (channel) {
 			long commit = (lock != null) ? new H2File(channel).nameLatestChunk() : -1;
 			if (commit >= 0) {
 				logger.info("{} was not closed properly. Its last commit is number {}", file, commit);
+			}
+			if (lock != null && repeat != Repeat.IF_CHANGED) {
+				searched.put(file, Stamp.of(file));
 			}
 			return true;
 		}
@@ -281,6 +300,23 @@ public final class H2Recovery {
 		catch (ReflectiveOperationException ex) {
 			return dataSource;
 		}
+	}
+
+	/** Whether a file is searched again. */
+	private enum Repeat {
+
+		NEVER, IF_CHANGED, ALWAYS
+
+	}
+
+	/** What shows that a file was written or replaced, without opening it. */
+	private record Stamp(@Nullable Object key, long size, FileTime modified) {
+
+		static Stamp of(Path file) throws IOException {
+			BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+			return new Stamp(attributes.fileKey(), attributes.size(), attributes.lastModifiedTime());
+		}
+
 	}
 
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -37,6 +38,8 @@ class H2RecoveryTests {
 	private static final int COMMITS = 150;
 
 	private static final long SEED = 3;
+
+	private static final String HEADER = "blockSize:1000,chunk:%s,created:1a2b6681745,format:3,version:%s";
 
 	@TempDir
 	private Path directory;
@@ -105,19 +108,22 @@ class H2RecoveryTests {
 	/** One header in some 600,000 has a checksum that others calculate differently. */
 	@Test
 	void h2AcceptsTheHeaderWhateverItsChecksum() throws IOException {
-		String created = "blockSize:1000,chunk:%s,created:1a2b6681745,format:3,version:%s";
-		byte[] file = new byte[4 * 4096];
-		for (int copy = 0; copy < 2; copy++) {
-			put(file, copy * 4096, checked("H:2,block:2," + created.formatted("6d", "6f")));
-		}
-		put(file, 3 * 4096, "chunk:6e,block:3,len:1,time:1,version:70\n");
-		put(file, 4 * 4096 - 128, checked("chunk:6e,block:3,version:70"));
-		Files.write(file("rare"), file);
+		Files.write(file("rare"), withAnUnnamedCommit());
 
 		H2Recovery.findLastCommits(url("rare"));
 
 		assertThat(Files.readString(file("rare")))
-			.startsWith("H:2,block:3," + created.formatted("6e", "70") + ",fletcher:2df7\n");
+			.startsWith("H:2,block:3," + HEADER.formatted("6e", "70") + ",fletcher:2df7\n");
+	}
+
+	private static byte[] withAnUnnamedCommit() {
+		byte[] file = new byte[4 * 4096];
+		for (int copy = 0; copy < 2; copy++) {
+			put(file, copy * 4096, checked("H:2,block:2," + HEADER.formatted("6d", "6f")));
+		}
+		put(file, 3 * 4096, "chunk:6e,block:3,len:1,time:1,version:70\n");
+		put(file, 4 * 4096 - 128, checked("chunk:6e,block:3,version:70"));
+		return file;
 	}
 
 	private static String checked(String text) {
@@ -128,6 +134,24 @@ class H2RecoveryTests {
 	private static void put(byte[] file, int at, String text) {
 		byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
 		System.arraycopy(bytes, 0, file, at, bytes.length);
+	}
+
+	/** The test changes the file behind the back of the search, which is then seen. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void openingRepeatsTheSearchOfTheStartOnlyIfTheFileWasWrittenSince(boolean written) throws IOException {
+		byte[] crashed = withAnUnnamedCommit();
+		Files.write(file("once"), crashed);
+		H2Recovery.findLastCommits(url("once"));
+		FileTime searched = Files.getLastModifiedTime(file("once"));
+		Files.write(file("once"), crashed);
+		Files.setLastModifiedTime(file("once"), written ? FileTime.fromMillis(searched.toMillis() + 2000) : searched);
+
+		new H2CommitFinder().init(url("once"));
+		assertThat(Files.readString(file("once"))).startsWith(written ? "H:2,block:3," : "H:2,block:2,");
+
+		new H2CommitFinder().init(url("once"));
+		assertThat(Files.readString(file("once"))).as("after H2 has opened it again").startsWith("H:2,block:3,");
 	}
 
 	@Test
