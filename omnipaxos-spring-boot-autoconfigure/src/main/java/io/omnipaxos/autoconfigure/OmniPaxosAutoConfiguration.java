@@ -63,7 +63,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnNamedNode
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosListenerProperties.class,
 		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class,
-		RetainProperties.class })
+		RetainProperties.class, SnapshotProperties.class })
 public final class OmniPaxosAutoConfiguration {
 
 	/**
@@ -141,8 +141,8 @@ public final class OmniPaxosAutoConfiguration {
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
 			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
-			RetainProperties retain, ObjectProvider<DeclaredRetentions> declared, ClusterMode mode,
-			ClusterFormation formation, Environment environment) {
+			RetainProperties retain, SnapshotProperties snapshots, ObjectProvider<DeclaredRetentions> declared,
+			ClusterMode mode, ClusterFormation formation, Environment environment) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
@@ -159,10 +159,7 @@ public final class OmniPaxosAutoConfiguration {
 		named.begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
 		types.forEach(builder::log);
 		retain.applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(), environment);
-		Long snapshotEvery = properties.storage().snapshotEvery();
-		if (snapshotEvery != null) {
-			builder.snapshotEvery(snapshotEvery);
-		}
+		snapshots.applyTo(builder, properties.storage());
 		listeners.orderedStream().forEach(builder::listener);
 		formation.customize(builder);
 		OmniPaxosNode node = builder.build();

@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.log.SnapshotRule;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
@@ -257,7 +258,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 
 		private @Nullable ScheduledExecutorService scheduler;
 
-		private @Nullable Long snapshotEvery;
+		private SnapshotRule snapshots = new SnapshotRule(null, false);
 
 		private @Nullable OmniPaxosNode neighbour;
 
@@ -287,7 +288,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			copy.types.putAll(this.types);
 			copy.firstConfigurations.putAll(this.firstConfigurations);
 			copy.retentions.putAll(this.retentions);
-			copy.snapshotEvery = this.snapshotEvery;
+			copy.snapshots = this.snapshots;
 			copy.fixedVoters = this.fixedVoters;
 			copy.participants = this.participants;
 			copy.neighbour = node;
@@ -357,7 +358,18 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			if (entries < 1) {
 				throw new IllegalArgumentException("Snapshots need at least one entry, not " + entries);
 			}
-			this.snapshotEvery = entries;
+			this.snapshots = new SnapshotRule(entries, this.snapshots.bySize());
+			return this;
+		}
+
+		/**
+		 * Takes a snapshot of each plain log that has a snapshotter whenever its new
+		 * entries are as large as its previous snapshot. So snapshots write about as much
+		 * as the entries do, however large the data are. A small snapshot waits for
+		 * 10,000 entries, or for those of {@link #snapshotEvery}.
+		 */
+		public Builder snapshotBySize() {
+			this.snapshots = new SnapshotRule(this.snapshots.every(), true);
 			return this;
 		}
 
@@ -511,7 +523,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			Duration tick = Objects.requireNonNullElse(this.tickInterval, NodeTimeouts.DEFAULT_TICK);
 			return new NodeRuntime(this.clusterName, NodeTimeouts.applyTo(this.config, this.tickInterval), logs,
 					factory, this.transport, new TickSource(tick, this.scheduler), this.peerClock, this.listeners,
-					this.snapshotEvery, this.keepForListeners, rules, fixed,
+					this.snapshots, this.keepForListeners, rules, fixed,
 					(this.neighbour != null) ? this.neighbour.runtime.formatLevel() : new FormatLevel());
 		}
 

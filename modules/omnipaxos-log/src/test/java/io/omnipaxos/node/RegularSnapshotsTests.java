@@ -143,6 +143,23 @@ class RegularSnapshotsTests {
 	}
 
 	@Test
+	void bySizeALogWaitsUntilItsEntriesAreAsLargeAsItsSnapshot() {
+		String large = "x".repeat(900);
+		try (OmniPaxosNode node = start(builder(this.storage).snapshotEvery(10).snapshotBySize())) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(Collections.nCopies(100, large)));
+			await().until(() -> log.indexes().compacted() > 0);
+			long first = log.indexes().compacted();
+
+			await().pollInterval(Duration.ofMillis(10)).until(() -> {
+				resultOf(log.appendAll(Collections.nCopies(2, large)));
+				return log.indexes().compacted() > first;
+			});
+			assertThat(log.indexes().compacted()).isGreaterThan(first * 18 / 10);
+		}
+	}
+
+	@Test
 	void noEntriesAtAllAreNoInterval() {
 		assertThatIllegalArgumentException().isThrownBy(() -> start(0)).withMessageContaining("at least one");
 	}
@@ -152,13 +169,19 @@ class RegularSnapshotsTests {
 	}
 
 	private OmniPaxosNode start(long every, StorageFactory storage) {
-		OmniPaxosNode node = OmniPaxosNode
+		return start(builder(storage).snapshotEvery(every));
+	}
+
+	private OmniPaxosNode.Builder builder(StorageFactory storage) {
+		return OmniPaxosNode
 			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1),
 					ServerConfig.of(new NodeId(1)).withElectionTickTimeout(5).withLimits(SMALL_PIECES)))
 			.storage(storage)
-			.log(this.texts)
-			.snapshotEvery(every)
-			.build();
+			.log(this.texts);
+	}
+
+	private static OmniPaxosNode start(OmniPaxosNode.Builder builder) {
+		OmniPaxosNode node = builder.build();
 		node.start();
 		return node;
 	}

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +131,17 @@ class LogBeansTests {
 			for (int i = 0; i < 3; i++) {
 				assertThat(orders.append(new OrderPlaced("tea"))).succeedsWithin(Patience.LIMIT);
 			}
+			await().untilAsserted(() -> assertThat(orders.indexes().compacted()).isPositive());
+		});
+	}
+
+	@Test
+	void aLogIsFoldedByItsSizeWithoutANumberOfEntries() {
+		this.application.withPropertyValues("omnipaxos.storage.snapshot-by-size=true").run((context) -> {
+			ReplicatedLog<OrderPlaced> orders = context.getBean(Application.class).orders;
+			assertThat(orders.appendAll(Collections.nCopies(10_000, new OrderPlaced("tea"))))
+				.succeedsWithin(Patience.LIMIT);
+
 			await().untilAsserted(() -> assertThat(orders.indexes().compacted()).isPositive());
 		});
 	}

@@ -120,23 +120,6 @@ public final class RegularSnapshots {
 		this.last = replica.view().indexes().compacted();
 	}
 
-	/**
-	 * Returns after how many entries a log is folded, or {@code null} for never. A state
-	 * takes snapshots automatically, a snapshotter only if the node is configured to, or
-	 * the log has a retention.
-	 */
-	public static @Nullable LongSupplier every(EntryType<?> type, @Nullable Long configured,
-			@Nullable Retention retention) {
-		if (configured != null && type.snapshots() != null) {
-			return () -> configured;
-		}
-		if (retention != null) {
-			return retention::interval;
-		}
-		StateKeeper<?, ?> keeper = StateKeeper.of(type);
-		return (keeper != null) ? keeper::every : null;
-	}
-
 	/** Returns the bytes that each of the logs in a storage may take. */
 	public static long room(StorageFactory storage, int logs) {
 		if (storage instanceof MemoryStorageFactory memory) {
@@ -153,7 +136,7 @@ public final class RegularSnapshots {
 	public static void warnOfGrowth(EntryType<?> type) {
 		logger.warn("Log {} is in memory, and grows until that is full. {}", type.name(),
 				(type.snapshots() == null) ? "Give its entries a snapshotter or a retention, or use a replicated state"
-						: "Set 'omnipaxos.storage.snapshot-every'");
+						: "Set 'omnipaxos.storage.snapshot-by-size' or 'omnipaxos.storage.snapshot-every'");
 	}
 
 	/** Returns the present number of entries between two snapshots. For any thread. */

@@ -38,6 +38,7 @@ import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaEvents;
 import io.omnipaxos.node.internal.log.ReplicaStops;
 import io.omnipaxos.node.internal.log.Retention;
+import io.omnipaxos.node.internal.log.SnapshotRule;
 import io.omnipaxos.node.internal.log.SnapshotSource;
 import io.omnipaxos.node.internal.members.FirstPromise;
 import io.omnipaxos.node.internal.members.MemberChanges;
@@ -129,8 +130,7 @@ public final class NodeRuntime implements TransportHandler {
 	 * @param ticks source of the ticks
 	 * @param peerClock returns nanoseconds, by which the absence of a peer is measured
 	 * @param listeners listeners for events of the logs
-	 * @param snapshotEvery after how many entries a log is folded, or {@code null} for
-	 * never
+	 * @param snapshotRule when the logs are folded
 	 * @param keepForListeners most entries that are kept for a listener
 	 * @param voters how the cluster chooses its voters, or {@code null} if it does not
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
@@ -138,8 +138,8 @@ public final class NodeRuntime implements TransportHandler {
 	 */
 	public NodeRuntime(String clusterName, OmniPaxosConfig config, Collection<DefaultReplicatedLog<?>> logs,
 			StorageFactory storage, Transport transport, TickSource ticks, LongSupplier peerClock,
-			List<NodeListener> listeners, @Nullable Long snapshotEvery, long keepForListeners,
-			@Nullable VoterRules voters, @Nullable String fixedVoters, FormatLevel formatLevel) {
+			List<NodeListener> listeners, SnapshotRule snapshotRule, long keepForListeners, @Nullable VoterRules voters,
+			@Nullable String fixedVoters, FormatLevel formatLevel) {
 		this.clusterName = clusterName;
 		this.config = config;
 		this.logs = logs;
@@ -148,7 +148,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.ticks = ticks;
 		this.peerClock = peerClock;
 		this.listeners = List.copyOf(listeners);
-		this.stateRules = new StateRules(snapshotEvery);
+		this.stateRules = new StateRules(snapshotRule);
 		this.formatLevel = formatLevel;
 		logs.forEach((log) -> log.shares(this.stateRules.room(), formatLevel));
 		WatchReads reads = new WatchReads();

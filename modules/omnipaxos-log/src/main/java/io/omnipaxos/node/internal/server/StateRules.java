@@ -11,6 +11,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.log.SnapshotRule;
 import io.omnipaxos.node.internal.log.StateKeeper;
 import io.omnipaxos.node.internal.log.TemporaryFiles;
 import org.jspecify.annotations.Nullable;
@@ -34,16 +35,15 @@ public final class StateRules {
 
 	private final Room room = new Room();
 
-	/** Entries between two snapshots, or {@code null} if states decide that. */
-	private final @Nullable Long every;
+	private final SnapshotRule snapshots;
 
 	private volatile Duration eraseWithin = Duration.ofDays(1);
 
 	/** It is {@code null} if only newer events and results replace old ones. */
 	private volatile @Nullable Duration retention;
 
-	StateRules(@Nullable Long every) {
-		this.every = every;
+	StateRules(SnapshotRule snapshots) {
+		this.snapshots = snapshots;
 	}
 
 	public Room room() {
@@ -91,7 +91,7 @@ public final class StateRules {
 	 * @param room bytes that its entries may take
 	 */
 	List<Runnable> stepsOf(DefaultReplicatedLog<?> log, long room, boolean inMemory) {
-		LongSupplier interval = RegularSnapshots.every(log.type(), this.every, log.retention());
+		LongSupplier interval = this.snapshots.interval(log.type(), log.retention());
 		if (interval == null) {
 			return List.of();
 		}
@@ -100,8 +100,9 @@ public final class StateRules {
 		if (keeper != null) {
 			replica.compactions().refuseTrims("its replicated state is loaded from it");
 		}
-		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room, this.every == null,
-				(this.every == null) ? keeper : null, () -> keeper == null || isResponsible(log));
+		boolean bySize = this.snapshots.considersSize(log.type());
+		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room, bySize,
+				bySize ? keeper : null, () -> keeper == null || isResponsible(log));
 		log.takes(regular);
 		return (keeper == null) ? List.of(regular::tick) : List.of(regular::tick,
 				new Erasure(log, keeper, this.eraseWithin, inMemory, () -> isResponsible(log))::tick);
