@@ -73,6 +73,9 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		if (jdbc.isJournal()) {
 			logger.warn("'omnipaxos.storage.jdbc.journal' has no effect in the mode 'database'. Remove it");
 		}
+		if (jdbc.isDeferProjections()) {
+			logger.warn("'omnipaxos.storage.jdbc.defer-projections' has no effect in the mode 'database'. Remove it");
+		}
 		checkSettings(properties);
 		DataSource dataSource = qualified.getIfAvailable(dataSources::getObject);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();

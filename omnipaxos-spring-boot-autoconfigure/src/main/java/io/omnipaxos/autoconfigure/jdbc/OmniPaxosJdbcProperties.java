@@ -27,6 +27,13 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 	 */
 	private boolean journal;
 
+	/**
+	 * Whether the commits of projections reach the file of H2 with the next write of the
+	 * logs, instead of one by one. It needs the journal, and the same data source. After
+	 * a crash, a projection then repeats about a second of entries.
+	 */
+	private boolean deferProjections;
+
 	/** An incomplete schema must stop the node, but the base class would continue. */
 	public OmniPaxosJdbcProperties() {
 		setContinueOnError(false);
@@ -46,6 +53,14 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 
 	public void setJournal(boolean journal) {
 		this.journal = journal;
+	}
+
+	public boolean isDeferProjections() {
+		return this.deferProjections;
+	}
+
+	public void setDeferProjections(boolean deferProjections) {
+		this.deferProjections = deferProjections;
 	}
 
 	@Override

@@ -79,8 +79,9 @@ public final class OmniPaxosJdbcStorageAutoConfiguration {
 	@Bean
 	PoolCheck omniPaxosPoolCheck(ObjectProvider<OmniPaxosNode> nodes,
 			@OmniPaxosDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,
-			ObjectProvider<DataSourcePoolMetadataProvider> pools) {
-		return new PoolCheck(nodes, dataSource(qualified, dataSources), pools);
+			ObjectProvider<DataSourcePoolMetadataProvider> pools, OmniPaxosJdbcProperties properties,
+			ObjectProvider<JdbcStorageFactory> storage) {
+		return new PoolCheck(nodes, dataSource(qualified, dataSources), pools, properties, storage);
 	}
 
 	private static DataSource dataSource(ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> others) {

@@ -11,6 +11,7 @@ import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.spring.internal.jdbc.LogDatabase;
 import io.omnipaxos.spring.internal.jdbc.OpenTables;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +38,15 @@ final class PoolCheck implements SmartLifecycle, LogDatabase {
 
 	private final ObjectProvider<DataSourcePoolMetadataProvider> pools;
 
+	private final OmniPaxosJdbcProperties properties;
+
+	private final ObjectProvider<JdbcStorageFactory> storage;
+
 	PoolCheck(ObjectProvider<OmniPaxosNode> nodes, DataSource dataSource,
-			ObjectProvider<DataSourcePoolMetadataProvider> pools) {
+			ObjectProvider<DataSourcePoolMetadataProvider> pools, OmniPaxosJdbcProperties properties,
+			ObjectProvider<JdbcStorageFactory> storage) {
+		this.properties = properties;
+		this.storage = storage;
 		this.nodes = nodes;
 		this.dataSource = dataSource;
 		this.pools = pools;
@@ -75,6 +83,25 @@ final class PoolCheck implements SmartLifecycle, LogDatabase {
 	@Override
 	public int connectionsKeptFrom(DataSource pool) {
 		return pool.equals(this.dataSource) ? this.nodes.stream().mapToInt((node) -> node.logs().size() + 1).sum() : 0;
+	}
+
+	@Override
+	public boolean defersCommits(String projection, DataSource pool) {
+		if (!this.properties.isDeferProjections()) {
+			return false;
+		}
+		if (!pool.equals(this.dataSource)) {
+			logger.warn("The commits of the projection {} are not deferred, because it has another data source than"
+					+ " the logs", projection);
+			return false;
+		}
+		if (this.storage.stream().noneMatch(JdbcStorageFactory::hasJournal)) {
+			logger.warn("The commits of the projection {} are not deferred, because the logs have no journal. On an"
+					+ " embedded, unencrypted H2, set 'omnipaxos.storage.jdbc.journal=true'. Otherwise, remove"
+					+ " 'omnipaxos.storage.jdbc.defer-projections'", projection);
+			return false;
+		}
+		return true;
 	}
 
 	@Override

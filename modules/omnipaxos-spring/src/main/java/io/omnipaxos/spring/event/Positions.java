@@ -44,9 +44,13 @@ final class Positions {
 	/** Whether the projection names its tables, and so has its own database. */
 	private final boolean named;
 
+	private final boolean deferring;
+
 	private volatile boolean found;
 
-	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs, boolean named) {
+	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs, boolean named,
+			boolean deferring) {
+		this.deferring = deferring;
 		this.named = named;
 		this.transactions = transactions;
 		this.jdbc = transactions.jdbc();
@@ -68,7 +72,10 @@ final class Positions {
 					beans.getBeanProvider(LogDatabase.class).getIfUnique());
 			return new Positions(transactions, new PositionTable(transactions, settings, place),
 					beans.getBeanProvider(LogDatabase.class).stream().anyMatch(LogDatabase::isShared),
-					settings.tables().length > 0);
+					settings.tables().length > 0,
+					beans.getBeanProvider(LogDatabase.class)
+						.stream()
+						.anyMatch((logs) -> logs.defersCommits(settings.name(), transactions.dataSource())));
 		}
 		catch (NoSuchBeanDefinitionException ex) {
 			// Spring Boot would only report the cause.
@@ -191,6 +198,9 @@ final class Positions {
 	 */
 	boolean move(Position from, Position to, Runnable work) {
 		return inTransaction(() -> {
+			if (this.deferring) {
+				DeferredCommit.ofCurrentTransaction();
+			}
 			boolean moved = write(from, to);
 			if (moved) {
 				work.run();

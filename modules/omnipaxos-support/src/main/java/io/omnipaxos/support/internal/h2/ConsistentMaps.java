@@ -49,7 +49,11 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 		}
 		// After a visit has failed, H2 comes here again to close the maps.
 		this.roots.unlockAll();
-		return this.committing.get() ? new Visit(new ArrayList<>(this.maps.values())) : this.maps.values();
+		if (this.committing.get()) {
+			return new Visit(new ArrayList<>(this.maps.values()));
+		}
+		// Before a commit, H2 asks whether any map has changed.
+		return DeferredCommits.areOn() ? List.of() : this.maps.values();
 	}
 
 	@Override
