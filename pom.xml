@@ -479,6 +479,7 @@
 			</activation>
 			<modules>
 				<module>benchmarks/capacity</module>
+				<module>benchmarks/store</module>
 				<module>examples/manual</module>
 				<module>system-tests</module>
 				<module>system-tests/earliest-boot</module>
@@ -741,6 +742,7 @@
 								<excludeArtifact>sample-kv-app</excludeArtifact>
 								<excludeArtifact>benchmarks</excludeArtifact>
 								<excludeArtifact>capacity-benchmark</excludeArtifact>
+								<excludeArtifact>store-benchmark</excludeArtifact>
 								<excludeArtifact>manual-examples</excludeArtifact>
 								<excludeArtifact>system-tests</excludeArtifact>
 								<excludeArtifact>earliest-boot</excludeArtifact>

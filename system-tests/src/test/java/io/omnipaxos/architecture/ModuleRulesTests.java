@@ -131,7 +131,7 @@ class ModuleRulesTests {
 			.stream()
 			.filter((module) -> Files.isDirectory(module.resolve("src/main/java")))
 			.map((module) -> module.getFileName().toString())
-			.filter((module) -> !module.equals("benchmarks") && !module.equals("capacity"));
+			.filter((module) -> !List.of("benchmarks", "capacity", "store").contains(module));
 	}
 
 	/** Without this, the rules would pass for modules that are not found. */
