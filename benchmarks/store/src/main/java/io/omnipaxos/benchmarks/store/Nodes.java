@@ -28,8 +28,6 @@ final class Nodes implements AutoCloseable {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-	private static final String WRITTEN = "write_bytes: ";
-
 	private final List<Integer> ports;
 
 	private final List<Process> processes = new ArrayList<>();
@@ -52,7 +50,7 @@ final class Nodes implements AutoCloseable {
 		List<Integer> ports = FreePorts.take(SIZE);
 		String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 		return new Nodes(ports, directory, (node) -> {
-			List<String> command = new ArrayList<>(List.of(java, "-Xmx1g", "-Domnipaxos.storage.snapshot-by-size=true",
+			List<String> command = new ArrayList<>(List.of(java, "-Xmx2g", "-Domnipaxos.storage.snapshot-by-size=true",
 					"-Domnipaxos.storage.jdbc.defer-projections=true"));
 			command.addAll(jvmOptions);
 			command.addAll(List.of("-cp", System.getProperty("java.class.path"), StoreApplication.class.getName(),
@@ -112,14 +110,23 @@ final class Nodes implements AutoCloseable {
 			.reduce(Duration.ZERO, Duration::plus);
 	}
 
-	/** Returns the bytes that an average node has sent to the disk. */
+	/** Returns the bytes that an average node has written to files and sockets. */
 	long written() throws IOException {
+		return average("wchar: ");
+	}
+
+	/** Returns the bytes that an average node has sent to the disk, in whole pages. */
+	long stored() throws IOException {
+		return average("write_bytes: ");
+	}
+
+	private long average(String counter) throws IOException {
 		long bytes = 0;
 		for (Process process : this.processes) {
 			bytes += Files.readAllLines(Path.of("/proc/%s/io".formatted(process.pid())))
 				.stream()
-				.filter((line) -> line.startsWith(WRITTEN))
-				.mapToLong((line) -> Long.parseLong(line.substring(WRITTEN.length())))
+				.filter((line) -> line.startsWith(counter))
+				.mapToLong((line) -> Long.parseLong(line.substring(counter.length())))
 				.sum();
 		}
 		return bytes / SIZE;

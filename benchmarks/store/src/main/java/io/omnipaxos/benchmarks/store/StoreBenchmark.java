@@ -53,7 +53,7 @@ public final class StoreBenchmark {
 	 */
 	public static void main(String[] args) throws Exception {
 		List<String> given = new ArrayList<>(List.of(args));
-		Stream.of("5", "540", "100000,1000000").skip(args.length).forEach(given::add);
+		Stream.of("5", "600", "100000,1000000").skip(args.length).forEach(given::add);
 		Path directory = Files.createTempDirectory(
 				Files.createDirectories(Path.of("benchmarks/target/clusters").toAbsolutePath()), "store-");
 		try (Nodes store = Nodes.ofStore(directory.resolve("store"), given.subList(3, given.size()));
