@@ -38,7 +38,8 @@ final class TableWriter {
 	/** After a failed sync, a later one could succeed without the data. */
 	private volatile @Nullable Throwable failedSweep;
 
-	private volatile boolean closed;
+	/** A failed write may have left an open transaction, which a sweep would commit. */
+	private volatile boolean sweepsEnded;
 
 	/** Claims a log whose owner no longer exists, and creates the log if necessary. */
 	TableWriter(Database database, NodeIdentity identity, String log) {
@@ -71,13 +72,19 @@ final class TableWriter {
 					: new StorageException("%s: %s".formatted(this.failure, failed.getMessage()), failed);
 		}
 		long target = row().writeCount() + 1;
-		if (this.file != null) {
-			this.file.checkIsThere();
+		try {
+			if (this.file != null) {
+				this.file.checkIsThere();
+			}
+			this.database.patiently(this.failure, () -> {
+				attempt(plan, journal, target);
+				return target;
+			});
 		}
-		this.database.patiently(this.failure, () -> {
-			attempt(plan, journal, target);
-			return target;
-		});
+		catch (RuntimeException | Error ex) {
+			this.sweepsEnded = true;
+			throw ex;
+		}
 		if (this.file != null) {
 			this.file.note(target, 0, plan.after().state());
 		}
@@ -118,7 +125,7 @@ final class TableWriter {
 
 	/** Returns whether {@link #sweep} has something to do. Waits for no write. */
 	boolean canSweep() {
-		return !this.closed && this.failedSweep == null && this.writer.canSweep();
+		return !this.sweepsEnded && this.failedSweep == null && this.writer.canSweep();
 	}
 
 	/**
@@ -152,7 +159,7 @@ final class TableWriter {
 
 	/** Releases the ownership of the log, and returns the connection. */
 	synchronized void close() {
-		this.closed = true;
+		this.sweepsEnded = true;
 		this.writer.release();
 		if (this.file != null) {
 			this.file.close();

@@ -146,6 +146,24 @@ class SweepTests {
 		}
 	}
 
+	@Test
+	void noSweepCommitsWhatAFailedWriteHasLeft() throws SQLException {
+		FaultyDataSource faulty = new FaultyDataSource(this.dataSource);
+		try (Storage storage = open(faulty.dataSource())) {
+			replaceALargeSnapshot(storage);
+			faulty.failAt(2, FaultyDataSource.Fault.ERROR_AFTER_ERROR);
+			assertThatExceptionOfType(NoClassDefFoundError.class)
+				.isThrownBy(() -> storage.write(List.of(new Append(3, List.of(command(3, bytes(10, 1)))))));
+			runSweeps();
+		}
+
+		try (Connection connection = this.dataSource.getConnection()) {
+			assertThat(Sql.<Long>row(connection, "select max(first_index) from omnipaxos_entries",
+					(row) -> row.getLong(1)))
+				.isLessThan(3);
+		}
+	}
+
 	private void replaceALargeSnapshot(Storage storage) throws SQLException {
 		storage.write(List.of(new Append(0, large(0, 3)), new SetDecided(3, sessions(1, 1))));
 		storage.write(List.of(new InstallSnapshot(stage(storage, new SnapshotId(0, 1), 10), sessions(1, 1))));
