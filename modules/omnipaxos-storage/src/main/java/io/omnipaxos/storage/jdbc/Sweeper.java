@@ -36,8 +36,12 @@ final class Sweeper {
 
 	/** Sweeps once on the calling thread, and schedules the rest. */
 	void sweep() {
-		this.tables.sweep();
-		this.scheduled.set(false);
+		try {
+			this.tables.sweep();
+		}
+		finally {
+			this.scheduled.set(false);
+		}
 		wake();
 	}
 

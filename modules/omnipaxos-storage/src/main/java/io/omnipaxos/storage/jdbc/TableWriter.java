@@ -35,11 +35,11 @@ final class TableWriter {
 
 	private volatile LogWriter writer;
 
-	/** After a failed sync, a later one could succeed without the data. */
-	private volatile @Nullable Throwable failedSweep;
-
-	/** A failed write may have left an open transaction, which a sweep would commit. */
-	private volatile boolean sweepsEnded;
+	/**
+	 * Whether the sweeps wait for a write to succeed. One that has failed may have left
+	 * an open transaction, which a sweep would commit.
+	 */
+	private volatile boolean resting;
 
 	/** Claims a log whose owner no longer exists, and creates the log if necessary. */
 	TableWriter(Database database, NodeIdentity identity, String log) {
@@ -66,11 +66,6 @@ final class TableWriter {
 	 * {@link JournaledHeader#NO_JOURNAL}
 	 */
 	synchronized void write(WritePlan plan, long journal) {
-		Throwable failed = this.failedSweep;
-		if (failed != null) {
-			throw (failed instanceof SQLException ex) ? SqlFailures.describe(this.failure, this.database.dialect(), ex)
-					: new StorageException("%s: %s".formatted(this.failure, failed.getMessage()), failed);
-		}
 		long target = row().writeCount() + 1;
 		try {
 			if (this.file != null) {
@@ -80,9 +75,10 @@ final class TableWriter {
 				attempt(plan, journal, target);
 				return target;
 			});
+			this.resting = false;
 		}
 		catch (RuntimeException | Error ex) {
-			this.sweepsEnded = true;
+			this.resting = true;
 			throw ex;
 		}
 		if (this.file != null) {
@@ -125,24 +121,23 @@ final class TableWriter {
 
 	/** Returns whether {@link #sweep} has something to do. Waits for no write. */
 	boolean canSweep() {
-		return !this.sweepsEnded && this.failedSweep == null && this.writer.canSweep();
+		return !this.resting && this.writer.canSweep();
 	}
 
 	/**
-	 * Deletes some obsolete rows. The next write deals with a failure as with its own: it
-	 * takes another connection, or fails.
+	 * Deletes some obsolete rows. After a failure, the next write continues with them,
+	 * and finds out whether the database still works.
 	 */
 	synchronized void sweep() {
 		if (!canSweep()) {
 			return;
 		}
+		this.resting = true;
 		try {
 			this.writer.sweep();
+			this.resting = false;
 		}
-		catch (SQLException | RuntimeException | Error ex) {
-			if (!(ex instanceof SQLException sql && SqlFailures.isPassing(sql) && this.writer.isLost())) {
-				this.failedSweep = ex;
-			}
+		catch (SQLException | RuntimeException ex) {
 			logger.warn("Log {} keeps some compacted rows until its next write or start: {}", row().name(),
 					(ex instanceof SQLException sql) ? SqlFailures.reasonOf(sql) : ex.toString());
 		}
@@ -159,7 +154,7 @@ final class TableWriter {
 
 	/** Releases the ownership of the log, and returns the connection. */
 	synchronized void close() {
-		this.sweepsEnded = true;
+		this.resting = true;
 		this.writer.release();
 		if (this.file != null) {
 			this.file.close();

@@ -28,6 +28,8 @@ import io.omnipaxos.support.internal.shared.SharedStorage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.test.storage.StorageSamples.bytes;
@@ -118,26 +120,13 @@ class SweepTests {
 		runSweeps();
 	}
 
-	@Test
-	void aSweepThatTheDatabaseRefusesFailsTheNextWrite() throws SQLException {
+	@ParameterizedTest
+	@EnumSource(names = { "REFUSED", "STATEMENT_LOST" })
+	void aSweepThatFailsContinuesAfterTheNextWrite(FaultyDataSource.Fault fault) throws SQLException {
 		FaultyDataSource faulty = new FaultyDataSource(this.dataSource);
 		try (Storage storage = open(faulty.dataSource())) {
 			replaceALargeSnapshot(storage);
-			faulty.failAt(1, FaultyDataSource.Fault.REFUSED);
-			runSweeps();
-
-			assertThatExceptionOfType(StorageException.class)
-				.isThrownBy(() -> storage.write(List.of(new Append(3, large(3, 4)))))
-				.withMessageContaining("No space left");
-		}
-	}
-
-	@Test
-	void aSweepThatLosesItsConnectionContinuesAfterTheNextWrite() throws SQLException {
-		FaultyDataSource faulty = new FaultyDataSource(this.dataSource);
-		try (Storage storage = open(faulty.dataSource())) {
-			replaceALargeSnapshot(storage);
-			faulty.failAt(1, FaultyDataSource.Fault.STATEMENT_LOST);
+			faulty.failAt(1, fault);
 			runSweeps();
 
 			storage.write(List.of(new Append(3, large(3, 4))));
