@@ -160,6 +160,28 @@ class RegularSnapshotsTests {
 	}
 
 	@Test
+	void bySizeARestartDoesNotWriteALargeSnapshotAgain() {
+		String large = "x".repeat(900);
+		try (OmniPaxosNode node = start(1000)) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			resultOf(log.appendAll(Collections.nCopies(100, large)));
+			resultOf(log.snapshot(true));
+			resultOf(log.appendAll(Collections.nCopies(20, large)));
+		}
+		try (OmniPaxosNode node = start(builder(this.storage).snapshotEvery(10).snapshotBySize())) {
+			ReplicatedLog<String> log = node.log(this.texts);
+			long first = log.indexes().compacted();
+			resultOf(log.readBarrier());
+
+			await().pollInterval(Duration.ofMillis(10)).until(() -> {
+				resultOf(log.appendAll(Collections.nCopies(2, large)));
+				return log.indexes().compacted() > first;
+			});
+			assertThat(log.indexes().compacted()).isGreaterThan(180);
+		}
+	}
+
+	@Test
 	void noEntriesAtAllAreNoInterval() {
 		assertThatIllegalArgumentException().isThrownBy(() -> start(0)).withMessageContaining("at least one");
 	}

@@ -139,6 +139,16 @@ public final class RegularSnapshots {
 						: "Set 'omnipaxos.storage.snapshot-by-size' or 'omnipaxos.storage.snapshot-every'");
 	}
 
+	/**
+	 * Lets a log that has a snapshot wait for its next entry. Only that shows how many
+	 * entries are as large as the snapshot, which would be written again at each start.
+	 */
+	public void waitForEntrySize() {
+		if (this.replica.view().indexes().hasSnapshot()) {
+			this.least = UNLIMITED;
+		}
+	}
+
 	/** Returns the present number of entries between two snapshots. For any thread. */
 	private long interval() {
 		return Math.max(this.least, Math.min(this.every.getAsLong(), this.fitting));

@@ -33,12 +33,17 @@ public record SnapshotRule(@Nullable Long every, boolean bySize) {
 		if (keeper != null) {
 			return keeper::every;
 		}
-		return (this.bySize && type.snapshots() != null) ? () -> LEAST_INTERVAL : null;
+		return isBySize(type) ? () -> LEAST_INTERVAL : null;
 	}
 
 	/** Returns whether a log waits beyond its interval if its snapshot is large. */
 	public boolean considersSize(EntryType<?> type) {
-		return this.every == null || (this.bySize && StateKeeper.of(type) == null);
+		return this.every == null || isBySize(type);
+	}
+
+	/** Returns whether the setting for the size applies to a log. */
+	public boolean isBySize(EntryType<?> type) {
+		return this.bySize && type.snapshots() != null && StateKeeper.of(type) == null;
 	}
 
 }

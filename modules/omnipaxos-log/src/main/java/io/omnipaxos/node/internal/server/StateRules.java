@@ -103,6 +103,9 @@ public final class StateRules {
 		boolean bySize = this.snapshots.considersSize(log.type());
 		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room, bySize,
 				bySize ? keeper : null, () -> keeper == null || isResponsible(log));
+		if (this.snapshots.isBySize(log.type())) {
+			regular.waitForEntrySize();
+		}
 		log.takes(regular);
 		return (keeper == null) ? List.of(regular::tick) : List.of(regular::tick,
 				new Erasure(log, keeper, this.eraseWithin, inMemory, () -> isResponsible(log))::tick);
