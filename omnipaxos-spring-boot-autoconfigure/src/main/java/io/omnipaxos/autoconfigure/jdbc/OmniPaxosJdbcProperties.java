@@ -30,7 +30,7 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 	/**
 	 * Whether the commits of projections reach the file of H2 with the next write of the
 	 * logs, instead of one by one. It needs the journal, and the same data source. After
-	 * a crash, a projection then repeats about a second of entries.
+	 * a crash, a projection then repeats up to a second of its work.
 	 */
 	private boolean deferProjections;
 

@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.jdbc;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
@@ -18,6 +19,7 @@ import io.omnipaxos.spring.event.Projections;
 import io.omnipaxos.test.internal.Patience;
 import org.h2.engine.SessionLocal;
 import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +42,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 class DeferredProjectionTests {
 
@@ -71,6 +74,21 @@ class DeferredProjectionTests {
 	}
 
 	@Test
+	void aProjectionThatCatchesUpOnAnIdleLogStillWritesTheFile() {
+		application(JOURNAL, DEFERRING).run((context) -> {
+			ReplicatedLog<Visit> log = context.getBean(Client.class).log();
+			DataSource pool = context.getBean(DataSource.class);
+			log.pause("visits");
+			assertThat(log.append(PLAIN)).succeedsWithin(Patience.LIMIT);
+			await().during(Duration.ofSeconds(2)).until(() -> !store(pool).hasUnsavedChanges());
+
+			log.resume("visits");
+
+			await().until(() -> rows(context.getBean(JdbcTemplate.class)) == 1 && !store(pool).hasUnsavedChanges());
+		});
+	}
+
+	@Test
 	void whatTheApplicationCommitsAfterAProjectionIsNotDeferred() {
 		assertThat(writesOfTheFile(new Visit(true), JOURNAL, DEFERRING)).isGreaterThanOrEqualTo(VISITS);
 	}
@@ -86,13 +104,13 @@ class DeferredProjectionTests {
 	private long writesOfTheFile(Visit visit, String... settings) {
 		AtomicLong writes = new AtomicLong();
 		application(settings).run((context) -> {
-			long before = version(context.getBean(DataSource.class));
+			long before = store(context.getBean(DataSource.class)).getCurrentVersion();
 			for (int i = 1; i <= VISITS; i++) {
 				assertThat(context.getBean(Client.class).log().append(visit)).succeedsWithin(Patience.LIMIT);
 				context.getBean(Projections.class).catchUp("visits", Patience.LIMIT);
 				assertThat(rows(context.getBean(JdbcTemplate.class))).isEqualTo(i);
 			}
-			writes.set(version(context.getBean(DataSource.class)) - before);
+			writes.set(store(context.getBean(DataSource.class)).getCurrentVersion() - before);
 		});
 		return writes.get();
 	}
@@ -101,10 +119,10 @@ class DeferredProjectionTests {
 		return jdbc.queryForObject("SELECT COUNT(*) FROM visit", Integer.class);
 	}
 
-	private static long version(DataSource pool) throws SQLException {
+	private static MVStore store(DataSource pool) throws SQLException {
 		try (Connection connection = pool.getConnection()) {
 			SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-			return session.getDatabase().getStore().getMvStore().getCurrentVersion();
+			return session.getDatabase().getStore().getMvStore();
 		}
 	}
 

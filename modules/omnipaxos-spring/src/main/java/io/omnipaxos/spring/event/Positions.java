@@ -44,13 +44,13 @@ final class Positions {
 	/** Whether the projection names its tables, and so has its own database. */
 	private final boolean named;
 
-	private final boolean deferring;
+	private final @Nullable Deferral deferral;
 
 	private volatile boolean found;
 
 	private Positions(GuardedTransactions transactions, PositionTable table, boolean sharedLogs, boolean named,
 			boolean deferring) {
-		this.deferring = deferring;
+		this.deferral = deferring ? new Deferral() : null;
 		this.named = named;
 		this.transactions = transactions;
 		this.jdbc = transactions.jdbc();
@@ -198,12 +198,12 @@ final class Positions {
 	 */
 	boolean move(Position from, Position to, Runnable work) {
 		return inTransaction(() -> {
-			if (this.deferring) {
-				DeferredCommit.ofCurrentTransaction();
-			}
 			boolean moved = write(from, to);
 			if (moved) {
 				work.run();
+				if (this.deferral != null) {
+					this.deferral.apply(this.jdbc);
+				}
 			}
 			return moved;
 		});

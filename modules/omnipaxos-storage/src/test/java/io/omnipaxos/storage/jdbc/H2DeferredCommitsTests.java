@@ -42,7 +42,7 @@ class H2DeferredCommitsTests {
 
 	@Test
 	void aDeferredCommitIsSeenAtOnceAndStoredWithTheNextOther() throws Exception {
-		DeferredCommits.begin();
+		DeferredCommits.of(this.projection).begin();
 		Sql.change(this.projection, "insert into item values 1");
 		DeferredCommits.end();
 
@@ -59,7 +59,7 @@ class H2DeferredCommitsTests {
 		Sql.change(this.projection, "insert into item values 1");
 		Sql.change(this.application, "insert into item values 2");
 		Sql.change(this.projection, "insert into item values 3");
-		DeferredCommits.begin();
+		DeferredCommits.of(this.projection).begin();
 		this.projection.commit();
 		DeferredCommits.end();
 
@@ -69,11 +69,21 @@ class H2DeferredCommitsTests {
 
 	@Test
 	void closingTheDatabaseStoresADeferredCommit() throws Exception {
-		DeferredCommits.begin();
+		DeferredCommits.of(this.projection).begin();
 		Sql.change(this.projection, "insert into item values 1");
 		disconnect();
 
 		assertThat(rowsAfterAKill()).isOne();
+	}
+
+	@Test
+	void aCommitToAnotherDatabaseIsNotDeferred() throws Exception {
+		try (Connection other = open("other")) {
+			DeferredCommits.of(other).begin();
+			Sql.change(this.projection, "insert into item values 1");
+
+			assertThat(rowsAfterAKill()).isOne();
+		}
 	}
 
 	private int rowsAfterAKill() throws IOException, SQLException {

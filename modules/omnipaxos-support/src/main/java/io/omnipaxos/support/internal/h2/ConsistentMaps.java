@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.h2.mvstore.MVMap;
+import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +30,18 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 	/** H2's own registry, which some threads may still use directly. */
 	private final Map<Integer, MVMap<?, ?>> maps;
 
+	private final MVStore store;
+
 	private final ReentrantLock storeLock;
 
 	private final AtomicBoolean committing;
 
 	private final RootLocks roots;
 
-	ConsistentMaps(Map<Integer, MVMap<?, ?>> maps, ReentrantLock storeLock, AtomicBoolean committing, RootLocks roots) {
+	ConsistentMaps(Map<Integer, MVMap<?, ?>> maps, MVStore store, ReentrantLock storeLock, AtomicBoolean committing,
+			RootLocks roots) {
 		this.maps = maps;
+		this.store = store;
 		this.storeLock = storeLock;
 		this.committing = committing;
 		this.roots = roots;
@@ -53,7 +58,7 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 			return new Visit(new ArrayList<>(this.maps.values()));
 		}
 		// Before a commit, H2 asks whether any map has changed.
-		return DeferredCommits.areOn() ? List.of() : this.maps.values();
+		return DeferredCommits.areOn(this.store) ? List.of() : this.maps.values();
 	}
 
 	@Override

@@ -1,5 +1,12 @@
 package io.omnipaxos.support.internal.h2;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import org.h2.engine.Database;
+import org.h2.mvstore.MVStore;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lets a thread commit to a protected database without writing its file. Other sessions
  * see such a commit at once, and it reaches the file with the next commit that is not
@@ -7,22 +14,31 @@ package io.omnipaxos.support.internal.h2;
  */
 public final class DeferredCommits {
 
-	private static final ThreadLocal<Boolean> deferring = new ThreadLocal<>();
+	private static final ThreadLocal<MVStore> deferring = new ThreadLocal<>();
 
-	private DeferredCommits() {
+	private final MVStore store;
+
+	private DeferredCommits(MVStore store) {
+		this.store = store;
 	}
 
-	/** Defers the commits of this thread until it calls {@link #end}. */
-	public static void begin() {
-		deferring.set(true);
+	/** Returns {@code null} unless the database is a file that this process writes. */
+	public static @Nullable DeferredCommits of(Connection connection) throws SQLException {
+		Database database = LocalDatabase.of(connection);
+		return (database != null) ? new DeferredCommits(database.getStore().getMvStore()) : null;
+	}
+
+	/** Defers this thread's commits to that database, until it calls {@link #end}. */
+	public void begin() {
+		deferring.set(this.store);
 	}
 
 	public static void end() {
 		deferring.remove();
 	}
 
-	static boolean areOn() {
-		return deferring.get() != null;
+	static boolean areOn(MVStore store) {
+		return store.equals(deferring.get());
 	}
 
 }

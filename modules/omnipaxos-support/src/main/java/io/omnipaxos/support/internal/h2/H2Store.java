@@ -149,8 +149,8 @@ final class H2Store {
 	private void wrapMaps() throws ReflectiveOperationException {
 		Map<Integer, MVMap<?, ?>> own = (Map<Integer, MVMap<?, ?>>) this.maps.get(this.store);
 		this.lock.set(this.store, new OuterStoreLock(storeLock(), own.values(), this.roots));
-		this.maps.set(this.store,
-				new ConsistentMaps(own, storeLock(), (AtomicBoolean) this.committing.get(this.store), this.roots));
+		this.maps.set(this.store, new ConsistentMaps(own, this.store, storeLock(),
+				(AtomicBoolean) this.committing.get(this.store), this.roots));
 	}
 
 	private ReentrantLock storeLock() throws ReflectiveOperationException {
