@@ -1,9 +1,9 @@
 package io.omnipaxos.spring.event;
 
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.support.internal.h2.DeferredCommits;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -28,9 +28,10 @@ final class Deferral {
 			this.writtenAt = System.nanoTime();
 			return;
 		}
-		DeferredCommits commits = jdbc.execute((ConnectionCallback<@Nullable DeferredCommits>) DeferredCommits::of);
-		if (commits != null && TransactionSynchronizationManager.isSynchronizationActive()) {
-			TransactionSynchronizationManager.registerSynchronization(new AroundCommit(commits));
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			jdbc.execute((ConnectionCallback<Optional<DeferredCommits>>) DeferredCommits::of)
+				.map(AroundCommit::new)
+				.ifPresent(TransactionSynchronizationManager::registerSynchronization);
 		}
 	}
 

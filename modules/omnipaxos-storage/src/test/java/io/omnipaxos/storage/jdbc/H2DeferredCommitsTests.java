@@ -42,7 +42,7 @@ class H2DeferredCommitsTests {
 
 	@Test
 	void aDeferredCommitIsSeenAtOnceAndStoredWithTheNextOther() throws Exception {
-		DeferredCommits.of(this.projection).begin();
+		DeferredCommits.of(this.projection).orElseThrow().begin();
 		Sql.change(this.projection, "insert into item values 1");
 		DeferredCommits.end();
 
@@ -59,7 +59,7 @@ class H2DeferredCommitsTests {
 		Sql.change(this.projection, "insert into item values 1");
 		Sql.change(this.application, "insert into item values 2");
 		Sql.change(this.projection, "insert into item values 3");
-		DeferredCommits.of(this.projection).begin();
+		DeferredCommits.of(this.projection).orElseThrow().begin();
 		this.projection.commit();
 		DeferredCommits.end();
 
@@ -69,7 +69,7 @@ class H2DeferredCommitsTests {
 
 	@Test
 	void closingTheDatabaseStoresADeferredCommit() throws Exception {
-		DeferredCommits.of(this.projection).begin();
+		DeferredCommits.of(this.projection).orElseThrow().begin();
 		Sql.change(this.projection, "insert into item values 1");
 		disconnect();
 
@@ -79,7 +79,7 @@ class H2DeferredCommitsTests {
 	@Test
 	void aCommitToAnotherDatabaseIsNotDeferred() throws Exception {
 		try (Connection other = open("other")) {
-			DeferredCommits.of(other).begin();
+			DeferredCommits.of(other).orElseThrow().begin();
 			Sql.change(this.projection, "insert into item values 1");
 
 			assertThat(rowsAfterAKill()).isOne();

@@ -2,10 +2,9 @@ package io.omnipaxos.support.internal.h2;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
-import org.h2.engine.Database;
 import org.h2.mvstore.MVStore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a thread commit to a protected database without writing its file. Other sessions
@@ -22,10 +21,10 @@ public final class DeferredCommits {
 		this.store = store;
 	}
 
-	/** Returns {@code null} unless the database is a file that this process writes. */
-	public static @Nullable DeferredCommits of(Connection connection) throws SQLException {
-		Database database = LocalDatabase.of(connection);
-		return (database != null) ? new DeferredCommits(database.getStore().getMvStore()) : null;
+	/** Is empty unless the database is a file that this process writes. */
+	public static Optional<DeferredCommits> of(Connection connection) throws SQLException {
+		return Optional.ofNullable(LocalDatabase.of(connection))
+			.map((database) -> new DeferredCommits(database.getStore().getMvStore()));
 	}
 
 	/** Defers this thread's commits to that database, until it calls {@link #end}. */
