@@ -2,6 +2,7 @@ package io.omnipaxos.benchmarks.store;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 
 /**
@@ -18,7 +19,7 @@ interface Client extends Closeable {
 	boolean get(String key) throws IOException;
 
 	static Socket connect(int port) throws IOException {
-		Socket socket = new Socket(Nodes.HOST, port);
+		Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
 		socket.setTcpNoDelay(true);
 		socket.setSoTimeout(60_000);
 		return socket;
