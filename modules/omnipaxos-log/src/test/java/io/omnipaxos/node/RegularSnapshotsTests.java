@@ -142,20 +142,21 @@ class RegularSnapshotsTests {
 		}
 	}
 
-	@Test
-	void bySizeALogWaitsUntilItsEntriesAreAsLargeAsItsSnapshot() {
-		String large = "x".repeat(900);
+	@ParameterizedTest
+	@ValueSource(ints = { 20, 900 })
+	void bySizeALogWaitsUntilItsEntriesAreAsLargeAsItsSnapshot(int length) {
+		String text = "x".repeat(length);
 		try (OmniPaxosNode node = start(builder(this.storage).snapshotEvery(10).snapshotBySize())) {
 			ReplicatedLog<String> log = node.log(this.texts);
-			resultOf(log.appendAll(Collections.nCopies(100, large)));
+			resultOf(log.appendAll(Collections.nCopies(100, text)));
 			await().until(() -> log.indexes().compacted() > 0);
 			long first = log.indexes().compacted();
 
 			await().pollInterval(Duration.ofMillis(10)).until(() -> {
-				resultOf(log.appendAll(Collections.nCopies(2, large)));
+				resultOf(log.appendAll(Collections.nCopies(2, text)));
 				return log.indexes().compacted() > first;
 			});
-			assertThat(log.indexes().compacted()).isGreaterThan(first * 18 / 10);
+			assertThat(log.indexes().compacted()).isGreaterThan(first * 17 / 10);
 		}
 	}
 

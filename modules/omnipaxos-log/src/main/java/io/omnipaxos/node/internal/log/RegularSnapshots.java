@@ -68,6 +68,8 @@ public final class RegularSnapshots {
 
 	private final BooleanSupplier responsible;
 
+	private boolean matchesSnapshot;
+
 	/** Entries, of the average size, that are as large as the next snapshot. */
 	private volatile long least;
 
@@ -140,10 +142,12 @@ public final class RegularSnapshots {
 	}
 
 	/**
-	 * Lets a log that has a snapshot wait for its next entry. Only that shows how many
-	 * entries are as large as the snapshot, which would be written again at each start.
+	 * Lets a plain log wait until the values of its entries are as large as its snapshot,
+	 * like the log of a state. After a start, only the next entry shows how many that
+	 * are. To be called before the first tick.
 	 */
-	public void waitForEntrySize() {
+	public void matchSnapshotSize() {
+		this.matchesSnapshot = true;
 		if (this.replica.view().indexes().hasSnapshot()) {
 			this.least = UNLIMITED;
 		}
@@ -198,9 +202,12 @@ public final class RegularSnapshots {
 			this.fitting = Math.max(1, bytes / average);
 			StateKeeper.Progress progress = (this.keeper != null) ? this.keeper.progress() : null;
 			boolean entriesOnDisk = this.room == UNLIMITED || !TemporaryFiles.areFailing();
-			this.least = (progress != null && entriesOnDisk)
-					? progress.snapshotSize() / Math.max(1, average - Entry.OVERHEAD) : 0;
-			if (this.bySize && this.keeper == null) {
+			long valueBytes = Math.max(1, average - Entry.OVERHEAD);
+			this.least = (progress != null && entriesOnDisk) ? progress.snapshotSize() / valueBytes : 0;
+			if (this.matchesSnapshot) {
+				this.least = Math.min(this.room / INTERVALS_IN_ROOM / average, snapshotSize / valueBytes);
+			}
+			else if (this.bySize && this.keeper == null) {
 				this.least = Math.min(this.fitting, snapshotSize / average);
 			}
 			this.applied = (progress != null) ? progress.applied() : UNLIMITED;

@@ -104,7 +104,7 @@ public final class StateRules {
 		RegularSnapshots regular = new RegularSnapshots(log.name(), replica, interval, room, bySize,
 				bySize ? keeper : null, () -> keeper == null || isResponsible(log));
 		if (this.snapshots.isBySize(log.type())) {
-			regular.waitForEntrySize();
+			regular.matchSnapshotSize();
 		}
 		log.takes(regular);
 		return (keeper == null) ? List.of(regular::tick) : List.of(regular::tick,
