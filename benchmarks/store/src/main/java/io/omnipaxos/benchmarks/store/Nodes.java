@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +27,13 @@ final class Nodes implements AutoCloseable {
 
 	static final int SIZE = 3;
 
-	private static final Duration PATIENCE = Duration.ofMinutes(3);
+	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
 	private final List<Integer> ports;
+
+	private final Path directory;
+
+	private final IntFunction<List<String>> command;
 
 	private final List<Process> processes = new ArrayList<>();
 
@@ -36,13 +41,19 @@ final class Nodes implements AutoCloseable {
 
 	private Nodes(List<Integer> ports, Path directory, IntFunction<List<String>> command) throws IOException {
 		this.ports = ports;
+		this.directory = directory;
+		this.command = command;
 		Files.createDirectories(directory);
 		Runtime.getRuntime().addShutdownHook(this.killer);
 		for (int node = 0; node < SIZE; node++) {
-			this.processes.add(new ProcessBuilder(command.apply(node)).redirectErrorStream(true)
-				.redirectOutput(directory.resolve("node-%s.txt".formatted(node + 1)).toFile())
-				.start());
+			this.processes.add(start(node));
 		}
+	}
+
+	private Process start(int node) throws IOException {
+		return new ProcessBuilder(this.command.apply(node)).redirectErrorStream(true)
+			.redirectOutput(this.directory.resolve("node-%s.txt".formatted(node + 1)).toFile())
+			.start();
 	}
 
 	/** Has the settings of the README, and those of the pages on compaction and SQL. */
@@ -78,6 +89,17 @@ final class Nodes implements AutoCloseable {
 
 	private static String url(int port) {
 		return "http://%s:%s".formatted(HOST, port);
+	}
+
+	/** Kills a node of the store, deletes its files, and starts it again. */
+	void restartEmpty(int node) throws IOException {
+		this.processes.get(node).destroyForcibly().onExit().join();
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.directory, "node-%s.*".formatted(node + 1))) {
+			for (Path file : files) {
+				Files.delete(file);
+			}
+		}
+		this.processes.set(node, start(node));
 	}
 
 	int port(int node) {

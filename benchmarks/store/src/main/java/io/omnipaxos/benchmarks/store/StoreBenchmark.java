@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -26,6 +27,8 @@ public final class StoreBenchmark {
 	private static final int CALLERS = 64;
 
 	private static final int PORTION = 10_000;
+
+	private static final int IDLE_SECONDS = 20;
 
 	private static final Callers PUT = new Callers(CALLERS, 0, 0);
 
@@ -82,6 +85,8 @@ public final class StoreBenchmark {
 			print("appends in the process", Map.of("/kv/", this::appends));
 		}
 		throughThreeSnapshots();
+		printIdleCost("The store", this.store);
+		printIdleCost("etcd", this.etcd);
 	}
 
 	private void fill(int size) throws IOException {
@@ -158,22 +163,36 @@ public final class StoreBenchmark {
 		return Round.of(this.store, () -> this.store.ask(leader, path, Calls.class));
 	}
 
+	/** The nodes take turns, as they do when the size makes their snapshots due. */
 	private void throughThreeSnapshots() throws Exception {
 		int leader = leader();
-		SnapshotCount snapshots = new SnapshotCount(() -> status(leader).compacted());
+		CompletableFuture<Void> snapshots = CompletableFuture.runAsync(() -> IntStream.range(0, 3 * Nodes.SIZE)
+			.forEach((turn) -> this.store.ask(turn % Nodes.SIZE, "/snapshot", Boolean.class)));
 		Round round = Round.of(this.store, () -> PUT.run(this.store, (port) -> new HttpClient(port, "/kv/"), this.keys,
-				() -> snapshots.get() < 3));
+				() -> !snapshots.isDone()));
+		snapshots.join();
 		System.out.println(Round.line(this.keys, "PUT, through three snapshots", "/kv/", List.of(round)));
 		System.out.printf("%nThat took %s s, and %s%n", round.time().toSeconds(),
-				status(leader).leader() ? "the leader is the same" : "the leader has changed");
+				(leader() == leader) ? "the leader is the same" : "the leader has changed");
+	}
+
+	/** The first half of the time lets compilers and compactions end their work. */
+	private static void printIdleCost(String system, Nodes nodes) throws Exception {
+		TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+		Round idle = Round.of(nodes, () -> {
+			TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+			return new Calls(0, 0, 0, 0);
+		});
+		System.out.printf(Locale.ROOT,
+				"%s is idle: each second, a node takes %.1f ms of processor time, and sends %,d bytes to the disk%n",
+				system, idle.processor().toNanos() / 1e6 / IDLE_SECONDS / Nodes.SIZE, idle.stored() / IDLE_SECONDS);
 	}
 
 	private int leader() {
-		return IntStream.range(0, Nodes.SIZE).filter((node) -> status(node).leader()).findFirst().orElseThrow();
-	}
-
-	private MapStatus status(int node) {
-		return this.store.ask(node, "/map", MapStatus.class);
+		return IntStream.range(0, Nodes.SIZE)
+			.filter((node) -> this.store.ask(node, "/leader", Boolean.class))
+			.findFirst()
+			.orElseThrow();
 	}
 
 }

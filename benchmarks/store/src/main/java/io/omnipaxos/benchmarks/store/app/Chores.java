@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.benchmarks.store.Calls;
 import io.omnipaxos.benchmarks.store.Keys;
-import io.omnipaxos.benchmarks.store.MapStatus;
 import io.omnipaxos.benchmarks.store.app.Pair.KeyValue;
 import io.omnipaxos.benchmarks.store.app.Pair.Row;
 import io.omnipaxos.node.ReplicatedLog;
@@ -39,9 +38,15 @@ record Chores(ReplicatedLog<KeyValue> map, ReplicatedLog<Row> rows, Projections 
 		return true;
 	}
 
-	@GetMapping("/map")
-	MapStatus status() {
-		return new MapStatus(this.map.isLeader(), this.map.indexes().compacted());
+	@GetMapping("/leader")
+	boolean isLeader() {
+		return this.map.isLeader();
+	}
+
+	@GetMapping("/snapshot")
+	boolean snapshot() {
+		this.map.snapshot(true).join();
+		return true;
 	}
 
 	@GetMapping("/appends/{callers}/{keys}/{seconds}")

@@ -2,6 +2,7 @@ package io.omnipaxos.benchmarks.store.app;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.benchmarks.store.app.MapStore.Written;
 import io.omnipaxos.benchmarks.store.app.Pair.Row;
@@ -39,9 +40,15 @@ record SqlStore(ReplicatedLog<Row> log, Projections projections, JdbcTemplate jd
 	}
 
 	@Projection(name = PROJECTION, tables = "key_value")
-	record Table(JdbcTemplate jdbc) {
+	static class Table {
 
-		Table {
+		/** Counts the snapshots with rows from which it has started over. */
+		final AtomicInteger fills = new AtomicInteger();
+
+		private final JdbcTemplate jdbc;
+
+		Table(JdbcTemplate jdbc) {
+			this.jdbc = jdbc;
 			jdbc.execute(
 					"CREATE TABLE IF NOT EXISTS key_value (name VARCHAR(100) PRIMARY KEY, amount BIGINT NOT NULL)");
 		}
@@ -53,6 +60,7 @@ record SqlStore(ReplicatedLog<Row> log, Projections projections, JdbcTemplate jd
 
 		@StartOver
 		void startOver(Pair.Snapshot snapshot) {
+			this.fills.addAndGet(snapshot.values().isEmpty() ? 0 : 1);
 			this.jdbc.update("DELETE FROM key_value");
 			snapshot.values().forEach((key, value) -> on(new Row(key, value)));
 		}
