@@ -27,7 +27,7 @@ class LogTutorialsIT {
 
 	/** The sentence before a block ends with the name of its file. */
 	private static final Pattern FILE = Pattern
-		.compile("(?ms)`([\\w/-]+\\.(?:java|xml|yml|toml|sql|properties))`:\n\n```\\w+\n(.*?)^```");
+		.compile("(?ms)`([\\w/-]+\\.(?:java|xml|yml|toml|sql|properties|json))`:\n\n```\\w+\n(.*?)^```");
 
 	private static final Pattern PROCESS = Pattern.compile("in process (\\d+)");
 
@@ -110,6 +110,8 @@ class LogTutorialsIT {
 				}
 			}
 			assertThat(terminal.type("curl http://127.0.0.1:8083/total")).contains("\"sum\":44");
+			extend(terminal, directory, "docs/log/import.md");
+			assertThat(terminal.type("curl http://127.0.0.1:8083/total")).contains("\"sum\":63");
 		}
 		assertThat(outputs(directory)).noneMatch((output) -> output.contains(" ERROR "));
 	}

@@ -18,12 +18,12 @@ enum Reader {
 	BUILDER("docs/start/(key-value|without-spring|own-network)\\.md", ""),
 
 	/** Continues with the key-value store of the tutorial: {@link LogTutorialsIT}. */
-	KEEPER("docs/log/(compaction|testing|members|lost-disk|sql|watch|retention|restore-h2)\\.md",
+	KEEPER("docs/log/(compaction|testing|members|lost-disk|sql|import|watch|retention|restore-h2)\\.md",
 			"mvn |kill |rm |mv |java -jar target/|curl .*127.0.0.1:808[1-4]/"),
 
 	/** Has the project before the first build: {@link FreshCloneIT}. */
 	DEVELOPER(
-			"(?!docs/start/(tutorial|key-value|without-spring|own-network)\\.md|docs/log/(compaction|testing|sql|watch|retention))",
+			"(?!docs/start/(tutorial|key-value|without-spring|own-network)\\.md|docs/log/(compaction|testing|sql|import|watch|retention))",
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */

@@ -58,10 +58,9 @@ final class KeptEntries {
 		}
 		boolean within = needed >= earliest;
 		if (!within && !this.tooFarBehind) {
-			logger.warn(
-					"{} is {} entries behind, and at most {} are kept for it. It will receive"
-							+ " a snapshot or a gap instead of compacted entries",
-					this.subscription, decided - needed, limit);
+			logger.warn("{} is {} entries behind, and at most {} are kept for it. It will receive"
+					+ " a snapshot or a gap instead of compacted entries. If it is only slow, raise"
+					+ " 'omnipaxos.listeners.keep-entries'", this.subscription, decided - needed, limit);
 		}
 		this.tooFarBehind = !within;
 		return within ? needed : Long.MAX_VALUE;
