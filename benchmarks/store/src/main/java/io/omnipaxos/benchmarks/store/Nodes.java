@@ -134,24 +134,28 @@ final class Nodes implements AutoCloseable {
 
 	/** Returns the bytes that an average node has written to files and sockets. */
 	long written() throws IOException {
-		return average("wchar: ");
-	}
-
-	/** Returns the bytes that an average node has sent to the disk, in whole pages. */
-	long stored() throws IOException {
-		return average("write_bytes: ");
-	}
-
-	private long average(String counter) throws IOException {
 		long bytes = 0;
 		for (Process process : this.processes) {
-			bytes += Files.readAllLines(Path.of("/proc/%s/io".formatted(process.pid())))
-				.stream()
-				.filter((line) -> line.startsWith(counter))
-				.mapToLong((line) -> Long.parseLong(line.substring(counter.length())))
-				.sum();
+			bytes += counter("/proc/%s/io".formatted(process.pid()), "wchar: ");
 		}
 		return bytes / SIZE;
+	}
+
+	/**
+	 * Returns a node's share of the bytes that the disks of this machine have received.
+	 * The counter of a process is far higher, because it has whole large pages of the
+	 * cache, of which Linux only writes the changed blocks.
+	 */
+	static long stored() throws IOException {
+		return counter("/proc/vmstat", "pgpgout ") * 1024 / SIZE;
+	}
+
+	private static long counter(String file, String name) throws IOException {
+		return Files.readAllLines(Path.of(file))
+			.stream()
+			.filter((line) -> line.startsWith(name))
+			.mapToLong((line) -> Long.parseLong(line.substring(name.length())))
+			.sum();
 	}
 
 	@Override

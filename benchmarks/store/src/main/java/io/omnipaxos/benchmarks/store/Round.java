@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  *
  * @param processor time that all nodes together have used
  * @param written bytes that an average node has written to files and sockets
- * @param stored bytes that it has sent to the disk
+ * @param stored its share of the bytes that the disks have received
  */
 record Round(Calls calls, Duration time, Duration processor, long written, long stored) {
 
@@ -22,11 +22,11 @@ record Round(Calls calls, Duration time, Duration processor, long written, long 
 	static Round of(Nodes nodes, Callable<Calls> load) throws Exception {
 		Duration processor = nodes.processorTime();
 		long written = nodes.written();
-		long stored = nodes.stored();
+		long stored = Nodes.stored();
 		long began = System.nanoTime();
 		Calls calls = load.call();
 		return new Round(calls, Duration.ofNanos(System.nanoTime() - began), nodes.processorTime().minus(processor),
-				nodes.written() - written, nodes.stored() - stored);
+				nodes.written() - written, Nodes.stored() - stored);
 	}
 
 	double rate() {
