@@ -6,11 +6,14 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -101,6 +104,23 @@ class ServingLaggardsTests {
 		await().until(() -> failure(N1) != null || failure(N2) != null);
 		Throwable failure = (failure(N1) != null) ? failure(N1) : failure(N2);
 		assertThat(failure).isInstanceOf(StorageException.class).hasMessage("bad sector");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void aPeerThatMeetsDamageAsksTheOtherNodeAndTheDamagedOneKeepsVoting(int pid) {
+		NodeId damaged = new NodeId(pid);
+		NodeId intact = new NodeId(3 - pid);
+		storage(damaged).failReads(new StorageDamagedException("flipped bit", null));
+		storage(intact).failReads(new StorageUnavailableException("not before the other has tried", null));
+
+		this.cluster.start(N3);
+		await().until(() -> storage(damaged).failedReads() > 0);
+		resultOf(this.cluster.log(intact).append("needs the vote of the damaged node"));
+		storage(intact).heal();
+
+		resultOf(this.cluster.log(N3).awaitDecided(MISSED + 1));
+		assertThat(failure(damaged)).isNull();
 	}
 
 	/** The application may use all connections of the pool. */

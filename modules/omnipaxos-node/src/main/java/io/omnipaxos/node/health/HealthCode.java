@@ -113,6 +113,9 @@ public enum HealthCode {
 	/** The tables of a projection catch up after the start, or are being built again. */
 	TABLES_LOADING(Status.DOWN, "%s"),
 
+	/** The node can't pass on damaged entries, but keeps serving and voting. */
+	STORAGE_DAMAGED(Status.UP, "%s"),
+
 	/** Tables differ between nodes, and this node keeps serving. */
 	TABLES_DIFFER(Status.UP, "%s"),
 

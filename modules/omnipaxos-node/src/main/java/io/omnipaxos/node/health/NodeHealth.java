@@ -261,6 +261,11 @@ public final class NodeHealth {
 	}
 
 	private @Nullable HealthReason notice(ReplicatedLog<?> log) {
+		Replica replica = (log instanceof DefaultReplicatedLog<?> own) ? own.replica() : null;
+		String damage = (replica != null) ? replica.damage() : null;
+		if (damage != null) {
+			return HealthCode.STORAGE_DAMAGED.with(damage);
+		}
 		if (Participants.of(log).isTableBlocked()) {
 			return HealthCode.WORKFLOW_TABLE_BLOCKED.with();
 		}

@@ -1,5 +1,6 @@
 package io.omnipaxos.storage.format;
 
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 
 /** Creates exceptions for damaged data that explain how to recover. */
@@ -16,7 +17,7 @@ public final class Damage {
 	 * @param what what is damaged, and how this was detected
 	 */
 	public static StorageException of(String what) {
-		return new StorageException("%s. %s".formatted(what, ADVICE), null);
+		return new StorageDamagedException("%s. %s".formatted(what, ADVICE), null);
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.storage.format.Damage;
 import io.omnipaxos.storage.format.NodeData.KnownPeer;
 
 /**
@@ -29,8 +30,14 @@ final class PeerTable {
 
 	private static Map<Member, String> read(Connection connection) throws SQLException {
 		Map<Member, String> known = new ConcurrentHashMap<>();
-		Sql.rows(connection, "select configuration_id, pid, storage_id from omnipaxos_peer",
-				(row) -> known.put(new Member(row.getInt(1), new NodeId(row.getLong(2))), row.getString(3)));
+		Sql.rows(connection, "select configuration_id, pid, storage_id from omnipaxos_peer", (row) -> {
+			Member peer = new Member(row.getInt(1), new NodeId(row.getLong(2)));
+			// A flipped bit in a key gives one peer the identity of another.
+			if (known.put(peer, row.getString(3)) != null) {
+				throw Damage.of("The table omnipaxos_peer is damaged: it has two rows for " + peer.pid());
+			}
+			return peer;
+		});
 		return known;
 	}
 

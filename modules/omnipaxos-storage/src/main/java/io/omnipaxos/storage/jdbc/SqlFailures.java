@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Set;
 
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.storage.internal.url.Passwords;
@@ -15,6 +16,9 @@ import io.omnipaxos.support.internal.shared.SqlFault;
 final class SqlFailures {
 
 	private static final int PROBE_SECONDS = 1;
+
+	/** The state with which H2 reports a page that it can't read. */
+	private static final String FILE_CORRUPTED = "90030";
 
 	private SqlFailures() {
 	}
@@ -72,6 +76,9 @@ final class SqlFailures {
 				.formatted(what, dialect.platform(), failure.getMessage()), failure);
 		}
 		String message = "%s: %s".formatted(what, reasonOf(failure));
+		if (FILE_CORRUPTED.equals(failure.getSQLState())) {
+			return new StorageDamagedException(message, failure);
+		}
 		return isPassing(failure) ? new StorageUnavailableException(message, failure)
 				: new StorageException(message, failure);
 	}

@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
@@ -121,9 +122,20 @@ class JdbcFailureTests {
 
 		try (StorageFactory factory = open(h2("")); Storage storage = factory.open("accounts")) {
 			assertThat(storage.load().acceptedIndex()).isEqualTo(5);
-			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> storage.entries(0, 5, 1000))
+			assertThatExceptionOfType(StorageDamagedException.class).isThrownBy(() -> storage.entries(0, 5, 1000))
 				.withMessageContaining("entries at 0 is damaged");
 		}
+	}
+
+	/** H2 reads the rows without the index of their key, so that does not notice it. */
+	@Test
+	void twoIdentitiesOfOnePeerAreDamage() {
+		damage("alter table omnipaxos_peer drop primary key");
+		LogRows.execute(h2(""),
+				"insert into omnipaxos_peer (configuration_id, pid, storage_id) values (1, 3, 'its own'), (1, 3, 'other')");
+
+		assertThatExceptionOfType(StorageDamagedException.class).isThrownBy(() -> open(h2("")))
+			.withMessageContaining("two rows for n3");
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.Queue;
 
 import io.omnipaxos.core.PieceReading;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.support.internal.threads.OccasionalThread;
@@ -20,8 +21,9 @@ import org.slf4j.LoggerFactory;
  * exists only while it is needed, so the log keeps running.
  * <p>
  * Each peer has a few pending pieces at most, the latest ones. If the storage can't be
- * reached, the piece is dropped and the peer requests it again. If the storage fails, the
- * replica stops.
+ * reached, the piece is dropped and the peer requests it again. If the piece is damaged,
+ * the peer gets no answer, and asks another node. If the storage fails, the replica
+ * stops.
  */
 final class PieceReader {
 
@@ -39,6 +41,8 @@ final class PieceReader {
 	private final Map<NodeId, Queue<PieceReading>> waiting = new HashMap<>();
 
 	private final OccasionalThread thread;
+
+	private volatile @Nullable String damage;
 
 	/**
 	 * Creates a reader.
@@ -99,9 +103,22 @@ final class PieceReader {
 		catch (StorageUnavailableException ex) {
 			logger.warn("The entries for {} could not be read. It will request them again: {}", peer, ex.getMessage());
 		}
+		// The peer has no vote that counts yet, so this node's may be needed for a
+		// majority.
+		catch (StorageDamagedException ex) {
+			if (this.damage == null) {
+				logger.error("The entries for {} are damaged. It has to get them from another node", peer, ex);
+			}
+			this.damage = ex.getMessage();
+		}
 		catch (Throwable ex) {
 			this.inbox.offer(new Failure(ex));
 		}
+	}
+
+	/** Describes the latest damage that a read has met, or returns {@code null}. */
+	@Nullable String damage() {
+		return this.damage;
 	}
 
 	/** Starts no more reads. Does not wait for one in progress. */

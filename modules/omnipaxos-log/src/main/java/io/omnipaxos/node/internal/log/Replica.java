@@ -2,6 +2,7 @@ package io.omnipaxos.node.internal.log;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -73,6 +74,8 @@ public final class Replica {
 	private final int handOverRetryTicks;
 
 	private volatile @Nullable Departure departure;
+
+	private final AtomicLong ticksGiven = new AtomicLong();
 
 	/**
 	 * Loads the log, and throws the exceptions of the storage.
@@ -152,9 +155,15 @@ public final class Replica {
 
 	/** Lets ticks pass. */
 	public void tick(int count) {
+		this.ticksGiven.addAndGet(count);
 		if (this.inbox.tick(count)) {
 			standInBriefly();
 		}
+	}
+
+	/** Returns the ticks so far, whether or not the thread has taken them. */
+	public long ticksGiven() {
+		return this.ticksGiven.get();
 	}
 
 	/** Returns the ticks so far, without those during which the thread was busy. */
@@ -209,6 +218,11 @@ public final class Replica {
 	/** Drops all other messages, as if they were lost. The test must not block. */
 	public void admitOnly(Predicate<Envelope> messages) {
 		this.inputs.admitOnly(messages);
+	}
+
+	/** Describes damage that a peer's catch-up has met, or returns {@code null}. */
+	public @Nullable String damage() {
+		return this.pieces.damage();
 	}
 
 	public DiskProgress progress() {

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.core.storage.PeerStorageIds.Recognition;
 import io.omnipaxos.core.storage.StorageFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The storages that a node remembers of its peers in its configuration. Before a
@@ -19,6 +22,8 @@ import io.omnipaxos.core.storage.StorageFactory;
  * counts. Thread-safe.
  */
 public final class PeerStorages implements PeerStorageIds {
+
+	private static final Logger logger = LoggerFactory.getLogger(PeerStorages.class);
 
 	private final StorageFactory storage;
 
@@ -112,10 +117,20 @@ public final class PeerStorages implements PeerStorageIds {
 
 		@Override
 		public Recognition recognise(NodeId peer, String storageId) {
+			correctDamage(peer, storageId);
 			Recognition first = PeerStorageIds.super.recognise(peer, storageId);
 			return PeerStorages.this.empty.getAsBoolean()
 					? PeerStorages.this.doubts.judge(peer, storageId, first, this.membership.configuration(), this)
 					: first;
+		}
+
+		/** The report of a single node takes a peer's vote, so it must not be false. */
+		private void correctDamage(NodeId peer, String storageId) {
+			if (this.ids.peerStorageId(peer).filter((copy) -> StorageIds.isDamagedCopy(copy, storageId)).isPresent()) {
+				logger.warn("The storage of this node has a damaged copy of the identity of {}, which is corrected."
+						+ " Check the disk, because other data may be damaged too", peer);
+				this.ids.rememberPeer(peer, storageId);
+			}
 		}
 
 		@Override

@@ -1,5 +1,6 @@
 package io.omnipaxos.node.internal.members;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +111,33 @@ class PeerStoragesTests {
 		assertThat(next.recognise(TWO, "other")).isNotEqualTo(Recognition.REPLACED);
 		assertThat(next.recognise(THREE, "other")).isEqualTo(Recognition.KNOWN);
 		assertThat(next.recognise(TWO, "other")).isEqualTo(Recognition.KNOWN);
+	}
+
+	@Test
+	void noFlippedBitInTheMemoryOfAPeerTakesItsVote() {
+		String actual = "0b7e6d52-91c4-4a3f-8e27-d5f10c9ab863";
+		this.storages.begin();
+
+		for (int bit = 0; bit < 8 * actual.length(); bit++) {
+			byte[] stored = actual.getBytes(StandardCharsets.UTF_8);
+			stored[bit / 8] ^= (byte) (1 << (bit % 8));
+			this.storages.rememberPeer(TWO, new String(stored, StandardCharsets.UTF_8));
+
+			assertThat(this.storages.recognise(TWO, actual)).as("bit %s", bit).isEqualTo(Recognition.KNOWN);
+			assertThat(this.storages.peerStorageId(TWO)).hasValue(actual);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0b7e6d52-91c4-4a3f-8e27-d5f10c9ab863, 7c1f90ae-35d8-4b62-9a04-e8b37f26c5d1",
+			"disk-of-node-2-generation-1, disk-of-node-2-generation-2",
+			"00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002" })
+	void anotherStorageIsNotTakenForDamage(String before, String now) {
+		this.storages.begin();
+		this.storages.rememberPeer(TWO, before);
+
+		assertThat(this.storages.recognise(TWO, now)).isEqualTo(Recognition.REPLACED);
+		assertThat(this.storages.peerStorageId(TWO)).hasValue(before);
 	}
 
 	private static PeerStorages stranger(StorageFactory disk) {
