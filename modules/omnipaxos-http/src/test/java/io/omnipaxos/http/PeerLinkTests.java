@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.LongStream;
@@ -69,6 +70,33 @@ class PeerLinkTests {
 			patiently().untilAsserted(() -> assertThat(this.one.received()).isEqualTo(back));
 			assertThat(first.transport.connections().get(TWO)).returns(5_000L, PeerConnection::sent)
 				.returns(0L, PeerConnection::dropped);
+		}
+	}
+
+	/** An interrupt ends the thread of the JDK's client as a full heap does. */
+	@Test
+	@Tag("full")
+	void aNodeWhoseHttpClientHasDiedConnectsAgain() throws Exception {
+		ThreadGroup group = new ThreadGroup("first");
+		FutureTask<TestNode> starting = new FutureTask<>(() -> start(1, TestNode.settings()));
+		new Thread(group, starting).start();
+		try (TestNode first = starting.get(); TestNode second = start(2, TestNode.settings())) {
+			awaitConnected();
+			List<Thread> selectors = Thread.getAllStackTraces()
+				.keySet()
+				.stream()
+				.filter((thread) -> group.equals(thread.getThreadGroup())
+						&& thread.getName().endsWith("SelectorManager"))
+				.toList();
+
+			assertThat(selectors).isNotEmpty().allSatisfy(Thread::interrupt);
+			patiently().until(() -> selectors.stream().noneMatch(Thread::isAlive));
+
+			Envelope later = first.to(second.pid.value(), 7);
+			patiently().untilAsserted(() -> {
+				first.transport.send(TestNode.LOG, List.of(later));
+				assertThat(this.two.received()).contains(later);
+			});
 		}
 	}
 

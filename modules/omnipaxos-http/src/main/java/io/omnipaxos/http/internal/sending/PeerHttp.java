@@ -59,20 +59,22 @@ public final class PeerHttp {
 	 */
 	private Function<NodeId, HttpClient> clients(@Nullable PeerTls tls) {
 		if (tls == null) {
-			HttpClient client = builder().sslContext(DefaultTls.onDemand()).sslParameters(new SSLParameters()).build();
-			return (peer) -> client;
+			LiveClient client = new LiveClient(
+					builder().sslContext(DefaultTls.onDemand()).sslParameters(new SSLParameters()));
+			return (peer) -> client.get();
 		}
 		if (!this.security.namesPeers()) {
-			HttpClient client = client(tls, tls.context());
-			return (peer) -> client;
+			LiveClient client = client(tls, tls.context());
+			return (peer) -> client.get();
 		}
-		Map<NodeId, HttpClient> clients = new ConcurrentHashMap<>();
-		return (peer) -> clients.computeIfAbsent(peer,
-				(added) -> client(tls, PeerTrustManager.context(tls, this.certificates, added)));
+		Map<NodeId, LiveClient> clients = new ConcurrentHashMap<>();
+		return (peer) -> clients
+			.computeIfAbsent(peer, (added) -> client(tls, PeerTrustManager.context(tls, this.certificates, added)))
+			.get();
 	}
 
-	private HttpClient client(PeerTls tls, SSLContext context) {
-		return builder().sslContext(context).sslParameters(tls.parameters()).build();
+	private LiveClient client(PeerTls tls, SSLContext context) {
+		return new LiveClient(builder().sslContext(context).sslParameters(tls.parameters()));
 	}
 
 	private HttpClient.Builder builder() {
