@@ -102,6 +102,9 @@ spec:
               value: "true"
             - name: OMNIPAXOS_PEERADDRESS
               value: "http://kv-{pid}.kv:7000"
+            # Restarts a pod whose storage has failed, as on a disk that was full.
+            - name: OMNIPAXOS_SHUTDOWN_EXITONFAILURE
+              value: "true"
             # Keeps peers apart from clients.
             - name: OMNIPAXOS_TRANSPORT_PORT
               value: "7000"

@@ -106,6 +106,9 @@ spec:
               value: "file"
             - name: OMNIPAXOS_STORAGE_FILE_PATH
               value: "/data/omnipaxos"
+            # Restarts a pod whose storage has failed, as on a disk that was full.
+            - name: OMNIPAXOS_SHUTDOWN_EXITONFAILURE
+              value: "true"
             - name: OMNIPAXOS_TRANSPORT_SECRET
               valueFrom:
                 secretKeyRef:

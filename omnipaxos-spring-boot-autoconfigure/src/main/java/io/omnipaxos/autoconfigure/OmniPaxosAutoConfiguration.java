@@ -14,6 +14,7 @@ import io.omnipaxos.autoconfigure.internal.DeclaredRetentions;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
+import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.autoconfigure.internal.settings.SettingsCheck;
@@ -203,6 +204,17 @@ public final class OmniPaxosAutoConfiguration {
 			node.logs().forEach((log) -> PlainLogs.awaitApplication(log, lazy));
 		}
 		return new ProgressWatch(node, ticks.scheduler(), states.stream().toList());
+	}
+
+	/** The mode {@code database} has its own rule, because its instances have no data. */
+	@Bean
+	FailureWatch omniPaxosFailureWatch(OmniPaxosNode node, ObjectProvider<StorageFactory> storage,
+			ClusterFormation formation, ClusterMode mode, Environment environment) {
+		boolean wanted = mode != ClusterMode.DATABASE && mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
+		StorageFactory used = wanted ? storage.getIfUnique() : null;
+		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")),
+				() -> formation.storingNode(node), used,
+				wanted ? (reason) -> ProcessExit.begin(reason, FailureWatch.STATUS) : null);
 	}
 
 	@Bean

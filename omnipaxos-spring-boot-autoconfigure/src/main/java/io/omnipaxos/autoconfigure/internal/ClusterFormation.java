@@ -84,4 +84,12 @@ public interface ClusterFormation {
 		}
 	}
 
+	/**
+	 * Returns the node that has the storage of this process at the moment.
+	 * @param own node of the application
+	 */
+	default OmniPaxosNode storingNode(OmniPaxosNode own) {
+		return own;
+	}
+
 }

@@ -31,7 +31,7 @@ public abstract class Lookout implements SmartLifecycle {
 	/**
 	 * Creates the observer.
 	 * @param scheduler runs the checks
-	 * @param period interval of the checks
+	 * @param period pause between the checks
 	 */
 	protected Lookout(ScheduledExecutorService scheduler, Duration period) {
 		this.scheduler = scheduler;
@@ -43,7 +43,7 @@ public abstract class Lookout implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		this.looking = this.scheduler.scheduleAtFixedRate(this::lookGuarded, 0, this.period.toNanos(),
+		this.looking = this.scheduler.scheduleWithFixedDelay(this::lookGuarded, 0, this.period.toNanos(),
 				TimeUnit.NANOSECONDS);
 	}
 

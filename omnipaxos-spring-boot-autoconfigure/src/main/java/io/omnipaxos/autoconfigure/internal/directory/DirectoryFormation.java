@@ -138,6 +138,13 @@ public final class DirectoryFormation implements LocalFormation {
 		}
 	}
 
+	@Override
+	public OmniPaxosNode storingNode(OmniPaxosNode own) {
+		WriterFailover standby = this.failover;
+		Writer taken = (standby != null) ? standby.writer() : null;
+		return (taken != null) ? taken.node() : own;
+	}
+
 	/** Has to be called after the node has stopped, whose requests need a writer. */
 	@Override
 	public void close() {

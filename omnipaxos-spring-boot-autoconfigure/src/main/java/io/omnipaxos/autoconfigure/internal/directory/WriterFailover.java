@@ -61,6 +61,11 @@ final class WriterFailover implements AutoCloseable {
 		this.checks = this.thread.scheduleWithFixedDelay(() -> check(own), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
 	}
 
+	/** Returns the writer, if this instance has taken it over. */
+	@Nullable Writer writer() {
+		return this.writer;
+	}
+
 	private void check(OmniPaxosNode own) {
 		try {
 			if (this.streams.reachesWriter()) {

@@ -25,11 +25,10 @@ final class IgnoredProperties {
 	static {
 		only(Set.of(ClusterMode.STATIC), "cluster.configuration-id", "cluster.flexible-quorum", "cluster.join");
 		only(Set.of(ClusterMode.STATIC, ClusterMode.DATABASE), "storage.jdbc");
-		only(Set.of(ClusterMode.DATABASE), "shutdown.exit-on-failure");
 		only(Set.of(ClusterMode.NETWORK), "cluster.founders", "cluster.voters", "cluster.replace-after",
 				"cluster.machine", "shutdown.vote-timeout");
 		only(Set.of(ClusterMode.STATIC, ClusterMode.NETWORK), "transport", "peers", "peer-address", "storage.file",
-				"storage.rocksdb");
+				"storage.rocksdb", "backup");
 	}
 
 	private IgnoredProperties() {

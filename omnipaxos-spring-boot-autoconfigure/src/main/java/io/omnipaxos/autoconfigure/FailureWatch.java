@@ -1,0 +1,150 @@
+package io.omnipaxos.autoconfigure;
+
+import java.lang.management.ManagementFactory;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.omnipaxos.autoconfigure.internal.Lookout;
+import io.omnipaxos.autoconfigure.internal.ProcessExit;
+import io.omnipaxos.core.LogDivergedException;
+import io.omnipaxos.core.storage.StorageDamagedException;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.inspect.LogTicks;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
+import io.omnipaxos.support.internal.shared.SqlFault;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks for failures of a node with its own storage that a restart cures. It has its own
+ * thread, because the scheduler of the node may be what has failed.
+ */
+final class FailureWatch extends Lookout implements AutoCloseable {
+
+	/** {@code EX_TEMPFAIL}, by which a script can tell this exit from a refused start. */
+	static final int STATUS = 75;
+
+	private static final Logger logger = LoggerFactory.getLogger(FailureWatch.class);
+
+	/** Looks are counted instead of seconds, because a process may be paused. */
+	private static final int LOOKS_WITHOUT_TICKS = 30;
+
+	private static final List<String> HEAP_FLAGS = List.of("-XX:+ExitOnOutOfMemoryError",
+			"-XX:+CrashOnOutOfMemoryError");
+
+	private final ScheduledExecutorService thread;
+
+	private final Supplier<OmniPaxosNode> storingNode;
+
+	private final @Nullable StorageFactory storage;
+
+	private final @Nullable Consumer<String> exit;
+
+	private long ticks;
+
+	private int looksWithoutTicks;
+
+	/**
+	 * Creates a watch.
+	 * @param storingNode returns the node of this process that has the storage, if any
+	 * @param exit takes the reason, once. With {@code null}, nothing is watched
+	 */
+	FailureWatch(ScheduledExecutorService thread, Supplier<OmniPaxosNode> storingNode, @Nullable StorageFactory storage,
+			@Nullable Consumer<String> exit) {
+		super(thread, storingNode.get().tolerance().dividedBy(3));
+		this.thread = thread;
+		this.storingNode = storingNode;
+		this.storage = storage;
+		this.exit = exit;
+	}
+
+	@Override
+	public void start() {
+		if (this.exit == null) {
+			return;
+		}
+		if (!this.storingNode.get().isInMemory()
+				&& Collections.disjoint(ManagementFactory.getRuntimeMXBean().getInputArguments(), HEAP_FLAGS)) {
+			logger.warn("A full heap can end threads of the web server without ending the process, although '{}' is"
+					+ " set. Start the JVM with {}", ProcessExit.PROPERTY, HEAP_FLAGS.get(0));
+		}
+		super.start();
+	}
+
+	@Override
+	protected void look() {
+		OmniPaxosNode node = this.storingNode.get();
+		// A restart would lose its copy, which may be the last one.
+		if (this.exit == null || node.isInMemory()) {
+			return;
+		}
+		Map<String, Throwable> failures = failuresOf(node);
+		if (!failures.values().stream().allMatch(FailureWatch::isCuredByRestart)) {
+			return;
+		}
+		Optional<String> reason = failures.keySet()
+			.stream()
+			.findFirst()
+			.map("its log %s has stopped"::formatted)
+			.or(() -> endedTicks(node))
+			.or(this::closedDatabase);
+		// A shutdown may have closed the database since this look has begun.
+		if (reason.isPresent() && isRunning()) {
+			stop();
+			this.exit.accept(reason.get());
+		}
+	}
+
+	private static Map<String, Throwable> failuresOf(OmniPaxosNode node) {
+		Map<String, Throwable> failures = new LinkedHashMap<>();
+		for (ReplicatedLog<?> log : node.logs()) {
+			Optional.ofNullable(node.failure(log.name())).ifPresent((failure) -> failures.put(log.name(), failure));
+		}
+		return failures;
+	}
+
+	/** The others need a person, and health has to tell that person why. */
+	private static boolean isCuredByRestart(Throwable failure) {
+		return !(failure instanceof LogDivergedException || failure instanceof StorageDamagedException);
+	}
+
+	private Optional<String> endedTicks(OmniPaxosNode node) {
+		long before = this.ticks;
+		this.ticks = LogTicks.givenTo(node);
+		this.looksWithoutTicks = (this.ticks > 0 && this.ticks == before) ? this.looksWithoutTicks + 1 : 0;
+		return Optional.of("its scheduler runs no ticks")
+			.filter((reason) -> this.looksWithoutTicks >= LOOKS_WITHOUT_TICKS);
+	}
+
+	/** A log only notices that at its next write, but queries fail from now on. */
+	private Optional<String> closedDatabase() {
+		try {
+			if (this.storage instanceof JdbcStorageFactory database) {
+				database.usedLogs();
+			}
+		}
+		catch (StorageException ex) {
+			if (SqlFault.of(ex.getCause()) == SqlFault.CLOSED) {
+				return Optional.of("H2 has closed its database");
+			}
+			logger.debug("The database does not answer, which the logs report if it lasts", ex);
+		}
+		return Optional.empty();
+	}
+
+	@Override
+	public void close() {
+		this.thread.shutdown();
+	}
+
+}
