@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,10 +25,11 @@ final class Cluster {
 
 	private final List<Node> all;
 
-	private boolean closed;
+	private final Supervisor supervisor;
 
 	Cluster(int size, Path data) {
 		this.size = size;
+		this.supervisor = new Supervisor((node) -> Sample.commandOf(node, size));
 		this.all = IntStream.rangeClosed(1, 9).mapToObj((id) -> new Node(id, data)).toList();
 	}
 
@@ -60,11 +63,16 @@ final class Cluster {
 		for (Node node : this.all) {
 			Files.deleteIfExists(node.file("pid"));
 			Files.deleteIfExists(node.file("log"));
+			node.withdrawRequest();
 		}
 		List<Node> nodes = known();
 		System.out.printf("Starting nodes %s and waiting until they have a leader ...%n",
 				nodes.stream().map((node) -> String.valueOf(node.id())).collect(Collectors.joining(" ")));
-		startAndAwait(nodes);
+		Map<Node, BooleanSupplier> processes = new LinkedHashMap<>();
+		for (Node node : nodes) {
+			processes.put(node, this.supervisor.start(node));
+		}
+		await(processes);
 		for (Node node : nodes) {
 			if (isLeftOut(node)) {
 				System.out.printf("Node %s was removed from the cluster, and is stopped%n", node.id());
@@ -74,24 +82,43 @@ final class Cluster {
 		}
 	}
 
-	/** Restarts some nodes in turn, or all members if none is chosen. */
-	void restart(List<Integer> chosen) throws IOException {
+	/** Restarts the nodes that fail, until all have ended for another reason. */
+	void supervise() {
+		Waits.until(Instant.MAX, () -> this.all.stream().filter(this.supervisor::lookAfter).toList().isEmpty());
+	}
+
+	/**
+	 * Restarts some nodes in turn, or all members if none is chosen.
+	 * @param supervised whether the launcher that has started the cluster still runs
+	 */
+	void restart(List<Integer> chosen, BooleanSupplier supervised) throws IOException {
 		List<Integer> ids = chosen.isEmpty() ? members() : chosen;
 		for (Node node : ids.isEmpty() ? started() : ids.stream().map((id) -> this.all.get(id - 1)).toList()) {
 			System.out.printf("Restarting node %s ...%n", node.id());
 			stop(List.of(node));
 			node.port().requireFree();
-			startAndAwait(List.of(node));
+			await(Map.of(node, startAgain(node, supervised)));
 			if (isLeftOut(node)) {
 				System.out.printf("Node %s has no vote. To give it one:%n  %s%n", node.id(), Hints.add(node));
 			}
 		}
 	}
 
-	private void startAndAwait(List<Node> nodes) throws IOException {
-		Map<Node, Process> processes = launch(nodes);
+	/** Returns whether its process is alive. */
+	private BooleanSupplier startAgain(Node node, BooleanSupplier supervised) throws IOException {
+		node.request();
+		Waits.until(Instant.now().plus(START), () -> !node.isRequested() || !supervised.getAsBoolean());
+		if (node.isRequested()) {
+			node.withdrawRequest();
+			return this.supervisor.start(node);
+		}
+		Optional<ProcessHandle> process = node.recordedProcess();
+		return () -> process.filter(ProcessHandle::isAlive).isPresent();
+	}
+
+	private void await(Map<Node, BooleanSupplier> processes) {
 		Instant deadline = Instant.now().plus(START);
-		for (Node node : nodes) {
+		for (Node node : processes.keySet()) {
 			if (!Waits.until(deadline, () -> isReady(node, processes))) {
 				throw new Failure("node %s is not healthy after %s s; see %s".formatted(node.id(), START.toSeconds(),
 						node.file("log")));
@@ -99,19 +126,10 @@ final class Cluster {
 		}
 	}
 
-	/** Otherwise, a node could begin after Ctrl-C has stopped the others. */
-	private synchronized Map<Node, Process> launch(List<Node> nodes) throws IOException {
-		Map<Node, Process> processes = new LinkedHashMap<>();
-		for (Node node : this.closed ? List.<Node>of() : nodes) {
-			processes.put(node, node.start(Sample.commandOf(node, this.size)));
-		}
-		return processes;
-	}
-
 	/** It may wait for another node, so the end of any is reported at once. */
-	private boolean isReady(Node node, Map<Node, Process> starting) {
-		starting.forEach((other, process) -> {
-			if (!process.isAlive()) {
+	private boolean isReady(Node node, Map<Node, BooleanSupplier> starting) {
+		starting.forEach((other, alive) -> {
+			if (!alive.getAsBoolean()) {
 				throw new Failure("node %s has ended; %s says why".formatted(other.id(), other.file("log")));
 			}
 		});
@@ -142,8 +160,8 @@ final class Cluster {
 	}
 
 	/** Stops all nodes for good. */
-	synchronized void close() throws IOException {
-		this.closed = true;
+	void close() throws IOException {
+		this.supervisor.close();
 		stop(started());
 	}
 

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A node and its files. The file with its process ID is all that launchers in different
- * terminals share.
+ * A node and its files. The files are all that launchers in different terminals share.
  *
  * @param data directory of its cluster
  */
@@ -41,8 +40,35 @@ record Node(int id, Path data) {
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(file("log").toFile()))
 			.start();
 		process.getOutputStream().close();
-		Files.writeString(file("pid"), process.pid() + "\n");
+		try {
+			Files.writeString(file("pid"), process.pid() + "\n");
+		}
+		// On a full disk, no launcher could find the process to stop it.
+		catch (IOException ex) {
+			process.destroyForcibly();
+			throw ex;
+		}
 		return process;
+	}
+
+	/**
+	 * Asks the launcher of the cluster to start it, as only a parent learns how it ends.
+	 */
+	void request() throws IOException {
+		Files.write(file("start"), new byte[0]);
+	}
+
+	boolean isRequested() {
+		return Files.exists(file("start"));
+	}
+
+	void withdrawRequest() {
+		try {
+			Files.deleteIfExists(file("start"));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/** Returns whether it was started, although it may have ended since. */

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -76,7 +75,16 @@ public final class RunCluster {
 			throw new Failure("%s is gone, so no node could start again. Stop the cluster, and type %s"
 				.formatted(Sample.JAR, Hints.start()));
 		}
-		cluster.restart(chosen);
+		cluster.restart(chosen, RunCluster::isLocked);
+	}
+
+	private static boolean isLocked() {
+		try (FileChannel lock = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+			return lock.tryLock(Integer.MAX_VALUE, 1, false) == null;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/**
@@ -97,7 +105,7 @@ public final class RunCluster {
 		try {
 			cluster.start();
 			System.out.print(Hints.tour(cluster.started(), size));
-			Waits.until(Instant.MAX, () -> !cluster.isRunning());
+			cluster.supervise();
 		}
 		finally {
 			// After a signal, the end of a node is no failure, and the hook ends the JVM.

@@ -67,8 +67,8 @@ final class Sample {
 	 * @param size number of nodes with which its cluster has begun
 	 */
 	static List<String> commandOf(Node node, int size) {
-		List<String> command = new ArrayList<>(
-				List.of(Platform.JAVA, "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xlog:cds*=error"));
+		List<String> command = new ArrayList<>(List.of(Platform.JAVA, "-Xmx256m", "-XX:+UseSerialGC",
+				"-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-Xlog:cds*=error"));
 		if (Files.exists(ARCHIVE)) {
 			command.add("-XX:SharedArchiveFile=" + ARCHIVE);
 		}
@@ -77,7 +77,7 @@ final class Sample {
 			command.add("-XX:ArchiveClassesAtExit=" + NEW_ARCHIVE);
 		}
 		command.addAll(List.of("-jar", JAR.toString(), node.argument(), "--kv.data-dir=./" + node.data(),
-				"--omnipaxos.storage.jdbc.journal=true"));
+				"--omnipaxos.storage.jdbc.journal=true", "--omnipaxos.shutdown.exit-on-failure=true"));
 		if (size != Options.USUAL_SIZE) {
 			command.add("--omnipaxos.cluster.nodes="
 					+ IntStream.rangeClosed(1, size).mapToObj(String::valueOf).collect(Collectors.joining(",")));
