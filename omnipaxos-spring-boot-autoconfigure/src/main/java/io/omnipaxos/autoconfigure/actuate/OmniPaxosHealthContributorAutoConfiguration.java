@@ -2,8 +2,10 @@ package io.omnipaxos.autoconfigure.actuate;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -26,8 +28,9 @@ public final class OmniPaxosHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "omniPaxosHealthIndicator", "omniPaxosHealthContributor" })
-	OmniPaxosHealthIndicator omniPaxosHealthContributor(OmniPaxosNode node, ProgressWatch watch) {
-		return new OmniPaxosHealthIndicator(node, watch.health());
+	OmniPaxosHealthIndicator omniPaxosHealthContributor(OmniPaxosNode node, ProgressWatch watch,
+			ObjectProvider<StorageFactory> storage) {
+		return new OmniPaxosHealthIndicator(node, watch.health(), storage.getIfUnique());
 	}
 
 }

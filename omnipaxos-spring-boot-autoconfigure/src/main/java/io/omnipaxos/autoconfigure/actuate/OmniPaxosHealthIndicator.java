@@ -3,22 +3,23 @@ package io.omnipaxos.autoconfigure.actuate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.omnipaxos.core.ReplicaStatus;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
-
-import io.omnipaxos.core.ReplicaStatus;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.health.HealthReason;
-import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.server.InstanceReport;
-import io.omnipaxos.node.internal.server.Participants;
 
 /**
  * {@link HealthIndicator} for an OmniPaxos node. It is up if every log can decide and is
@@ -34,10 +35,13 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 
 	private final NodeHealth health;
 
-	OmniPaxosHealthIndicator(OmniPaxosNode node, NodeHealth health) {
+	private final @Nullable StorageFactory storage;
+
+	OmniPaxosHealthIndicator(OmniPaxosNode node, NodeHealth health, @Nullable StorageFactory storage) {
 		super("Can't determine the health of OmniPaxos");
 		this.node = node;
 		this.health = health;
+		this.storage = storage;
 	}
 
 	@Override
@@ -55,6 +59,9 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("logs", logs);
 		if (!Participants.votersOf(this.node).isEmpty()) {
 			builder.withDetail("disconnectedPeers", disconnectedPeers());
+		}
+		if (this.storage instanceof JdbcStorageFactory database) {
+			database.isH2Protected().ifPresent((yes) -> builder.withDetail("h2ProtectedFromPowerCuts", yes));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 import io.omnipaxos.support.internal.shared.DatabaseKind;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,14 @@ interface Dialect {
 	 * Returns why commits are not durable in this database, or {@code null} if they are.
 	 */
 	@Nullable String weakness();
+
+	/**
+	 * Returns whether a power cut leaves the file of H2 intact, or nothing for another
+	 * database.
+	 */
+	default Optional<Boolean> isH2Protected() {
+		return Optional.empty();
+	}
 
 	/** Returns whether the data are always lost when the process ends. */
 	default boolean isInMemory() {

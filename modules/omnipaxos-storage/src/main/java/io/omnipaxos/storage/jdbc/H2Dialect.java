@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 
@@ -117,6 +118,11 @@ final class H2Dialect implements Dialect {
 	@Override
 	public boolean takesJournal() {
 		return this.takesJournal;
+	}
+
+	@Override
+	public Optional<Boolean> isH2Protected() {
+		return Optional.of(this.weakness == null && !this.unprotected);
 	}
 
 	@Override

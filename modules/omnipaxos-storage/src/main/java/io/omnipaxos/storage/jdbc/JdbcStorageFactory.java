@@ -3,6 +3,7 @@ package io.omnipaxos.storage.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -111,6 +112,15 @@ public final class JdbcStorageFactory implements StorageFactory {
 	/** Returns whether the logs have a {@linkplain #withJournal journal}. */
 	public boolean hasJournal() {
 		return this.checkpoints != null;
+	}
+
+	/**
+	 * Returns whether this library protects the file of H2 from power cuts. It can't for
+	 * a server, a database in memory, or a version of H2 that it does not know.
+	 * @return nothing for another database
+	 */
+	public Optional<Boolean> isH2Protected() {
+		return this.dialect.isH2Protected();
 	}
 
 	private Database database() {
