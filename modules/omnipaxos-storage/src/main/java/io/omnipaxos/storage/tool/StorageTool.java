@@ -19,21 +19,23 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.backup.BackupReader;
 import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Command line tool that shows, checks, backs up, restores, moves and recovers logs.
- * Without arguments, it lists its commands. A node has to be stopped while the tool uses
- * its storage. A Spring Boot application runs the tool instead of itself if its first
- * argument is {@code omnipaxos}.
+ * Command line tool that shows, checks, dumps, backs up, restores, moves and recovers
+ * logs. Without arguments, it lists its commands. A node has to be stopped while the tool
+ * uses its storage. A Spring Boot application runs the tool instead of itself if its
+ * first argument is {@code omnipaxos}.
  */
 public final class StorageTool {
 
 	private static final String USAGE = """
 			show STORAGE       shows the owner and the logs
 			check STORAGE      also checks that all data can be read
+			dump STORAGE LOG [FIRST [END]]  prints a log as JSON lines, from index FIRST to before END. Also reads a FILE
 			backup FROM FILE   writes a backup
 			check FILE         checks a backup, and shows its logs
 			restore FILE TO    restores a backup as a new history, to an empty place
@@ -60,10 +62,13 @@ public final class StorageTool {
 
 	private final PrintStream out;
 
+	private final PrintStream dumps;
+
 	private final Map<String, String> environment;
 
-	StorageTool(PrintStream out, Map<String, String> environment) {
+	StorageTool(PrintStream out, PrintStream dumps, Map<String, String> environment) {
 		this.out = out;
+		this.dumps = dumps;
 		this.environment = environment;
 	}
 
@@ -74,7 +79,12 @@ public final class StorageTool {
 	public static void main(String[] args) {
 		// PostgreSQL's driver logs a URL that it can't parse, with its password.
 		LogManager.getLogManager().reset();
-		StorageTool tool = new StorageTool(System.out, System.getenv());
+		PrintStream dumps = System.out;
+		// Programs read a dump, so neither errors nor the lines of a logger may be in it.
+		if (args.length > 0 && args[0].equals("dump")) {
+			System.setOut(System.err);
+		}
+		StorageTool tool = new StorageTool(System.out, dumps, System.getenv());
 		try {
 			System.exit(tool.run(args));
 		}
@@ -112,6 +122,9 @@ public final class StorageTool {
 		if (typed.is("show", 1) || typed.is("check", 1)) {
 			show(typed);
 		}
+		else if (typed.is("dump", 2) || typed.is("dump", 3) || typed.is("dump", 4)) {
+			dump(typed);
+		}
 		else if (typed.is("backup", 2)) {
 			backup(typed);
 		}
@@ -148,13 +161,37 @@ public final class StorageTool {
 			}
 			return;
 		}
-		if (!Place.isNamedBy(typed.get(1)) && new File(typed.get(1)).isFile()) {
+		if (isBackup(typed.get(1))) {
 			typed.allow(Arguments.PARTIAL);
 			Backup.check(this.out, file(typed.get(1)), new Inventory(), typed.has(Arguments.PARTIAL));
 		}
 		else {
 			typed.allow();
 			show(place(typed.get(1), "FROM"), typed.is("check", 1));
+		}
+	}
+
+	private static boolean isBackup(String text) {
+		return !Place.isNamedBy(text) && new File(text).isFile();
+	}
+
+	private void dump(Arguments typed) {
+		Dump dump = new Dump(this.dumps, typed);
+		if (SharedPlace.isNamedBy(typed.get(1))) {
+			typed.allow(Arguments.CLUSTER);
+			try (SharedPlace from = source(typed)) {
+				dump.of(from.content()::writeTo);
+			}
+			return;
+		}
+		typed.allow();
+		if (isBackup(typed.get(1))) {
+			dump.of((sink) -> BackupReader.read(file(typed.get(1)), sink));
+		}
+		else {
+			try (NodeData data = place(typed.get(1), "FROM").open()) {
+				dump.of(data);
+			}
 		}
 	}
 
