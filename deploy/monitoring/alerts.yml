@@ -62,6 +62,36 @@ groups:
           description: "Its log says which node is left out, and why."
           runbook_url: "docs/operate/alerts.md#omnipaxostablesnotcompared"
 
+      - alert: OmniPaxosDiskFillsUp
+        expr: disk_free_bytes{job="omnipaxos"} / disk_total_bytes < 0.1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Only {{ $value | humanizePercentage }} of the disk of {{ $labels.path }} is free on {{ $labels.instance }}"
+          description: "Free some space, or enlarge the disk. Equal disks fill up together, and then all writes stop."
+          runbook_url: "docs/operate/alerts.md#omnipaxosdiskfillsup"
+
+      - alert: OmniPaxosCertificateExpires
+        expr: ssl_chain_expiry_seconds{job="omnipaxos"} < 21 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate of the bundle {{ $labels.bundle }} on {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
+          description: "Renew it. Nodes with an expired certificate can't connect."
+          runbook_url: "docs/operate/alerts.md#omnipaxoscertificateexpires"
+
+      - alert: OmniPaxosBackupOld
+        # The voters take turns, so only the latest backup of all nodes counts.
+        expr: min(omnipaxos_backup_age_seconds) > 1.5 * max(omnipaxos_backup_interval_seconds)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster has missed a scheduled backup"
+          description: "The log of the node whose turn it is says why."
+          runbook_url: "docs/operate/alerts.md#omnipaxosbackupold"
+
       - alert: OmniPaxosPeerUnreachable
         expr: omnipaxos_peer_connected == 0
         for: 1m

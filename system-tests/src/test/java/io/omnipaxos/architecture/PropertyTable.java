@@ -83,7 +83,7 @@ record PropertyTable(List<Property> properties) {
 
 		STATIC("Fixed node IDs", "cluster|server|peer|config-file"),
 
-		STORAGE("Storage", "storage|state|projections|listeners|retain"),
+		STORAGE("Storage", "storage|backup|state|projections|listeners|retain"),
 
 		SECURITY("Security and console", "transport\\.(secret|second-secret|ssl|max-clock-skew)|console"),
 

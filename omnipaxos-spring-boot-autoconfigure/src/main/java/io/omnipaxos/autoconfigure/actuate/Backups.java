@@ -5,18 +5,15 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-import io.omnipaxos.core.LogIndexes;
+import io.omnipaxos.autoconfigure.internal.NodeBackup;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.internal.backup.RunningLogs;
-import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
 import io.omnipaxos.storage.internal.backup.SharedSource;
 import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
@@ -38,14 +35,6 @@ import org.springframework.util.MimeTypeUtils;
 final class Backups {
 
 	private static final Logger logger = LoggerFactory.getLogger(Backups.class);
-
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
-
-	/** A compaction that has begun, or that a full storage needs, can't be delayed. */
-	private static final int ATTEMPTS = 5;
-
-	/** With the shorter ones before it, writes wait for two seconds at most. */
-	private static final Duration LONGEST_PAUSE = Duration.ofMillis(1024);
 
 	private static final String ACCESS = "management.endpoint.omnipaxos.access";
 
@@ -129,14 +118,15 @@ final class Backups {
 				StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
 		try {
 			if (confirmed && logs.sharedStorage().orElse(null) instanceof JdbcSharedStorage database) {
-				confirm(logs, () -> logs.catchUp(PATIENCE));
+				confirm(logs, () -> logs.catchUp(NodeBackup.PATIENCE));
 				new SharedSource(database, database::logs).writeBackup(Channels.newOutputStream(file),
 						this.node.clusterName());
 			}
 			else {
-				BackupWriter backup = copy(logs, confirmed
-						? () -> confirm(logs, () -> logs.confirmedEnds(PATIENCE, LONGEST_PAUSE)) : logs::localEnds,
-						file);
+				NodeBackup source = new NodeBackup(this.node, logs);
+				BackupWriter backup = source.write(
+						confirmed ? () -> confirm(logs, source::confirmedEnds) : logs::localEnds,
+						() -> Channels.newOutputStream(file.truncate(0)));
 				if (backup.needsTable() && !kind.equals("partial")) {
 					throw new IllegalStateException("Workflows have left the heap, and only the database has them. Send"
 							+ " {\"backup\": true}. If the database is lost, send {\"backup\": \"partial\"} for"
@@ -164,21 +154,6 @@ final class Backups {
 							+ ". Try again, ask another node, or send {\"backup\": \"local\"} for what this one has",
 					ex);
 		}
-	}
-
-	private BackupWriter copy(RunningLogs logs, Supplier<List<LogIndexes>> ends, FileChannel file) throws IOException {
-		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-			List<LogIndexes> chosen = ends.get();
-			BackupWriter backup = new BackupWriter(Channels.newOutputStream(file.truncate(0)), new BackupHeader(
-					this.node.clusterName(), this.node.configuration().configurationId(), Instant.now()));
-			if (logs.writeTo(backup, chosen)) {
-				backup.finish();
-				return backup;
-			}
-		}
-		throw new IllegalStateException(
-				"Snapshots have replaced entries during %s attempts. Send the request again, or to another node"
-					.formatted(ATTEMPTS));
 	}
 
 	private static WebEndpointResponse<Object> refused(String who, int status, String reason) {

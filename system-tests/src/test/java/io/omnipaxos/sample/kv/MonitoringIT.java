@@ -105,6 +105,8 @@ class MonitoringIT {
 		await().atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(rules())
 				.hasSize(Files.readString(MONITORING.resolve("alerts.yml")).split("- alert: ", -1).length - 1)
+				// The disk of this machine may really be almost full.
+				.filteredOn((rule) -> !rule.get("name").asString().equals("OmniPaxosDiskFillsUp"))
 				.allSatisfy((rule) -> {
 					assertThat(rule.get("health").asString()).as(rule.toString()).isEqualTo("ok");
 					assertThat(rule.get("state").asString()).as(rule.toString()).isEqualTo("inactive");

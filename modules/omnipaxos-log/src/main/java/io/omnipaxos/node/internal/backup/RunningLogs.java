@@ -165,6 +165,18 @@ public final class RunningLogs implements AutoCloseable {
 		return now;
 	}
 
+	/**
+	 * Returns a number that is the same on all nodes, and differs for a cluster that has
+	 * started empty, or from a backup. It also changes with the first entry of each log.
+	 */
+	public static long historyOf(OmniPaxosNode node) {
+		return node.logs()
+			.stream()
+			.filter((log) -> log.indexes().decided() > 0)
+			.mapToLong((log) -> ((DefaultReplicatedLog<?>) log).view().logId())
+			.sum();
+	}
+
 	private List<LogIndexes> indexes() {
 		return this.logs.stream().map((log) -> log.view().indexes()).toList();
 	}

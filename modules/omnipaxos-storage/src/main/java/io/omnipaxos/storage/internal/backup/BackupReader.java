@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
+import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
@@ -70,6 +71,29 @@ public final class BackupReader {
 			throw new StorageException("The backup %s can't be read: %s".formatted(file,
 					(ex instanceof AccessDeniedException) ? "access is denied" : ex.getMessage()), ex);
 		}
+	}
+
+	/** Reads a whole file, and throws the same exceptions. */
+	static void check(Path file) {
+		read(file, new LogSink() {
+
+			@Override
+			public void begin(LogStart log) {
+			}
+
+			@Override
+			public void snapshot(Payload piece) {
+			}
+
+			@Override
+			public void entries(List<Entry> entries) {
+			}
+
+			@Override
+			public void end() {
+			}
+
+		});
 	}
 
 	private BackupHeader readInto(LogSink sink) throws IOException {
