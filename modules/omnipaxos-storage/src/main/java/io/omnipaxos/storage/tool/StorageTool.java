@@ -66,7 +66,11 @@ public final class StorageTool {
 
 	private final Map<String, String> environment;
 
-	StorageTool(PrintStream out, PrintStream dumps, Map<String, String> environment) {
+	StorageTool(PrintStream out, Map<String, String> environment) {
+		this(out, out, environment);
+	}
+
+	private StorageTool(PrintStream out, PrintStream dumps, Map<String, String> environment) {
 		this.out = out;
 		this.dumps = dumps;
 		this.environment = environment;

@@ -84,7 +84,7 @@ class DumpTests {
 		PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
 		closed.close();
 
-		assertThat(new StorageTool(closed, closed, Map.of()).run("dump", this.storage, "notes")).isOne();
+		assertThat(new StorageTool(closed, Map.of()).run("dump", this.storage, "notes")).isOne();
 	}
 
 }

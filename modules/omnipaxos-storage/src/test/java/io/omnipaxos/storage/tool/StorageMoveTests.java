@@ -153,8 +153,8 @@ class StorageMoveTests {
 		String from = TypedTool.twoLogs(this.directory);
 		String to = this.directory.resolve("to").toString();
 		String elsewhere = this.directory.resolve("elsewhere").toString();
-		assertThatIllegalStateException().isThrownBy(() -> new StorageTool(breakingAt("orders"), System.out, Map.of())
-			.run("move", "file:" + from, "rocksdb:" + to));
+		assertThatIllegalStateException().isThrownBy(
+				() -> new StorageTool(breakingAt("orders"), Map.of()).run("move", "file:" + from, "rocksdb:" + to));
 		assertIsNoNode(Storages.FILE, from);
 		assertIsNoNode(Storages.ROCKSDB, to);
 		this.tool.refuses("contains an incomplete copy", "move", "rocksdb:" + to, "file:" + elsewhere);
@@ -175,8 +175,8 @@ class StorageMoveTests {
 	void aMoveThatIsNotCompleteCanBeTakenBack() {
 		String from = TypedTool.twoLogs(this.directory);
 		String to = this.directory.resolve("to").toString();
-		assertThatIllegalStateException().isThrownBy(() -> new StorageTool(breakingAt("orders"), System.out, Map.of())
-			.run("move", "file:" + from, "file:" + to));
+		assertThatIllegalStateException().isThrownBy(
+				() -> new StorageTool(breakingAt("orders"), Map.of()).run("move", "file:" + from, "file:" + to));
 		assertIsNoNode(Storages.FILE, from);
 		this.tool.refuses("nothing to cancel", "cancel", "file:" + to);
 

@@ -22,8 +22,7 @@ final class TypedTool {
 
 	int run(Map<String, String> environment, String... args) {
 		this.out.reset();
-		PrintStream printed = new PrintStream(this.out, true, StandardCharsets.UTF_8);
-		return new StorageTool(printed, printed, environment).run(args);
+		return new StorageTool(new PrintStream(this.out, true, StandardCharsets.UTF_8), environment).run(args);
 	}
 
 	void succeeds(String... args) {
