@@ -1,6 +1,10 @@
 package io.omnipaxos.autoconfigure;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -11,6 +15,7 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.internal.Timings;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +34,22 @@ class ClosingInACallbackTests {
 	@TempDir
 	private Path directory;
 
+	/**
+	 * The pool has closed while the log had its connections, and H2 ignores their abort.
+	 * Windows can't delete a file that is still open.
+	 */
+	@AfterEach
+	void closeDatabase() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url(), "sa", "");
+				Statement statement = connection.createStatement()) {
+			statement.execute("shutdown");
+		}
+	}
+
+	private String url() {
+		return "jdbc:h2:file:%s;DB_CLOSE_ON_EXIT=FALSE".formatted(this.directory.resolve("node"));
+	}
+
 	@Test
 	void theNodeStopsAndItsLogOpensAgain() {
 		ApplicationContextRunner application = new ApplicationContextRunner()
@@ -37,9 +58,8 @@ class ClosingInACallbackTests {
 							OmniPaxosJdbcStorageAutoConfiguration.class, DataSourceAutoConfiguration.class))
 			.withUserConfiguration(OneLog.class)
 			.withPropertyValues("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1", Timings.ELECTION_PROPERTY,
-					"omnipaxos.storage.jdbc.initialize-schema=always",
-					"spring.datasource.url=jdbc:h2:file:%s;DB_CLOSE_ON_EXIT=FALSE"
-						.formatted(this.directory.resolve("node")));
+					"omnipaxos.storage.jdbc.initialize-schema=always", "spring.datasource.username=sa",
+					"spring.datasource.url=" + url());
 		Set<Thread> others = threadsOfTheLog();
 		application.run((context) -> {
 			ReplicatedLog<String> log = context.getBean(OneLog.class).log;
