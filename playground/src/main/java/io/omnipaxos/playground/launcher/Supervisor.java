@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,9 +29,10 @@ final class Supervisor {
 
 	private final Map<Node, Process> children = new HashMap<>();
 
-	/**
-	 * Nodes that have not answered since their failure, with their earliest next start.
-	 */
+	/** Nodes that have not been healthy since their failure. */
+	private final Set<Node> failed = new HashSet<>();
+
+	/** Those of them that nobody has stopped, with their earliest next start. */
 	private final Map<Node, Instant> recovering = new HashMap<>();
 
 	private boolean closed;
@@ -57,7 +59,9 @@ final class Supervisor {
 			ended(node, child.exitValue());
 		}
 		if (node.isRequested() && !this.children.containsKey(node)) {
-			this.recovering.remove(node);
+			if (this.failed.contains(node)) {
+				this.recovering.put(node, Instant.now().plus(PAUSE));
+			}
 			tryToStart(node);
 			node.withdrawRequest();
 		}
@@ -69,7 +73,9 @@ final class Supervisor {
 
 	private void ended(Node node, int status) {
 		if (ASKS_FOR_RESTART.contains(status)) {
-			System.out.printf("Node %s has failed, and is started again; %s says why%n", node.id(), node.file("log"));
+			System.out.printf("Node %s has failed, and is started again. Its disk may be full, or %s says why%n",
+					node.id(), node.file("log"));
+			this.failed.add(node);
 			this.recovering.putIfAbsent(node, Instant.MIN);
 		}
 		else if (status != REFUSED) {
@@ -86,6 +92,7 @@ final class Supervisor {
 			tryToStart(node);
 		}
 		else if (node.health().filter(Port.Answer::ok).isPresent()) {
+			this.failed.remove(node);
 			this.recovering.remove(node);
 		}
 	}

@@ -60,6 +60,18 @@ class SupervisorTests {
 		assertThat(node().isRequested()).isFalse();
 	}
 
+	@Test
+	void aFailedNodeThatWasStoppedAndAskedForIsStillTriedAgain() throws IOException {
+		this.statuses.addAll(List.of(75, 143, 1, 0));
+		this.supervisor.start(node());
+		superviseToTheEnd();
+
+		node().request();
+		superviseToTheEnd();
+
+		assertThat(this.statuses).isEmpty();
+	}
+
 	private Node node() {
 		return new Node(9, this.data);
 	}
