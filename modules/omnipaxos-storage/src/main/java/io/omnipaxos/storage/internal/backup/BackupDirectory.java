@@ -18,6 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.format.DirectoryProblem;
 import io.omnipaxos.storage.internal.disk.Disk;
 
 /**
@@ -57,9 +59,19 @@ public final class BackupDirectory {
 	 * Writes a backup, reads it again, and only then deletes older ones.
 	 * @param content writes the backup, and returns the history that it belongs to
 	 * @return the new file
-	 * @throws StorageException if the backup is damaged, or would fill the disk
+	 * @throws StorageException if the backup can't be written, is damaged, or would fill
+	 * the disk
 	 */
-	public Path add(Instant time, Content content) throws IOException {
+	public Path add(Instant time, Content content) {
+		try {
+			return replace(time, content);
+		}
+		catch (IOException ex) {
+			throw new StorageException("The backup can't be written: " + DirectoryProblem.of(this.directory, ex), ex);
+		}
+	}
+
+	private Path replace(Instant time, Content content) throws IOException {
 		Disk.createDirectories(this.directory);
 		for (MatchResult leftover : files(Pattern.compile(Pattern.quote(this.prefix) + "\\d+\\.unfinished"))) {
 			Disk.delete(this.directory.resolve(leftover.group()));

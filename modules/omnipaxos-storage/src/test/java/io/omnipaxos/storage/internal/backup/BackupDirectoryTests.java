@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 class BackupDirectoryTests {
 
@@ -58,7 +57,7 @@ class BackupDirectoryTests {
 	}
 
 	@Test
-	void theNewBackupStaysAfterAClockHasGoneBack() throws IOException {
+	void theNewBackupStaysAfterAClockHasGoneBack() {
 		BackupDirectory backups = backups("kv", 1);
 		backups.add(NOON.plusSeconds(1), empty(HISTORY));
 		backups.add(NOON.plusSeconds(2), empty(HISTORY));
@@ -84,7 +83,7 @@ class BackupDirectoryTests {
 			Path place = disk.path().resolve("backups");
 			BackupDirectory backups = new BackupDirectory(place, "kv", new NodeId(1), 2);
 
-			assertThatIOException().isThrownBy(() -> backups.add(NOON, (target) -> {
+			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> backups.add(NOON, (target) -> {
 				OutputStream out = target.begin();
 				for (int megabyte = 0; megabyte < 160; megabyte++) {
 					out.write(new byte[1 << 20]);
