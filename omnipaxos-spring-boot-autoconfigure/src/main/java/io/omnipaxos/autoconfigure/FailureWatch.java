@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,13 +15,9 @@ import io.omnipaxos.autoconfigure.internal.Lookout;
 import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.storage.StorageDamagedException;
-import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.inspect.LogTicks;
-import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
-import io.omnipaxos.support.internal.shared.SqlFault;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +43,7 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 
 	private final Supplier<OmniPaxosNode> storingNode;
 
-	private final @Nullable StorageFactory storage;
+	private final BooleanSupplier closedH2;
 
 	private final @Nullable Consumer<String> exit;
 
@@ -59,12 +56,12 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 	 * @param storingNode returns the node of this process that has the storage, if any
 	 * @param exit takes the reason, once. With {@code null}, nothing is watched
 	 */
-	FailureWatch(ScheduledExecutorService thread, Supplier<OmniPaxosNode> storingNode, @Nullable StorageFactory storage,
+	FailureWatch(ScheduledExecutorService thread, Supplier<OmniPaxosNode> storingNode, BooleanSupplier closedH2,
 			@Nullable Consumer<String> exit) {
 		super(thread, storingNode.get().tolerance().dividedBy(3));
 		this.thread = thread;
 		this.storingNode = storingNode;
-		this.storage = storage;
+		this.closedH2 = closedH2;
 		this.exit = exit;
 	}
 
@@ -97,7 +94,7 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 			.findFirst()
 			.map("its log %s has stopped"::formatted)
 			.or(() -> endedTicks(node))
-			.or(this::closedDatabase);
+			.or(() -> Optional.of("H2 has closed its database").filter((text) -> this.closedH2.getAsBoolean()));
 		// A shutdown may have closed the database since this look has begun.
 		if (reason.isPresent() && isRunning()) {
 			stop();
@@ -124,22 +121,6 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 		this.looksWithoutTicks = (this.ticks > 0 && this.ticks == before) ? this.looksWithoutTicks + 1 : 0;
 		return Optional.of("its scheduler runs no ticks")
 			.filter((reason) -> this.looksWithoutTicks >= LOOKS_WITHOUT_TICKS);
-	}
-
-	/** A log only notices that at its next write, but queries fail from now on. */
-	private Optional<String> closedDatabase() {
-		try {
-			if (this.storage instanceof JdbcStorageFactory database) {
-				database.usedLogs();
-			}
-		}
-		catch (StorageException ex) {
-			if (SqlFault.of(ex.getCause()) == SqlFault.CLOSED) {
-				return Optional.of("H2 has closed its database");
-			}
-			logger.debug("The database does not answer, which the logs report if it lasts", ex);
-		}
-		return Optional.empty();
 	}
 
 	@Override

@@ -208,12 +208,11 @@ public final class OmniPaxosAutoConfiguration {
 
 	/** The mode {@code database} has its own rule, because its instances have no data. */
 	@Bean
-	FailureWatch omniPaxosFailureWatch(OmniPaxosNode node, ObjectProvider<StorageFactory> storage,
+	FailureWatch omniPaxosFailureWatch(OmniPaxosNode node, ConfigurableListableBeanFactory beans,
 			ClusterFormation formation, ClusterMode mode, Environment environment) {
 		boolean wanted = mode != ClusterMode.DATABASE && mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
-		StorageFactory used = wanted ? storage.getIfUnique() : null;
 		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")),
-				() -> formation.storingNode(node), used,
+				() -> formation.storingNode(node), new H2Probe(beans),
 				wanted ? (reason) -> ProcessExit.begin(reason, FailureWatch.STATUS) : null);
 	}
 

@@ -143,7 +143,7 @@ class FailureWatchTests {
 		ScheduledExecutorService blocked = Executors.newSingleThreadScheduledExecutor();
 		Semaphore end = new Semaphore(0);
 		blocked.execute(end::acquireUninterruptibly);
-		FailureWatch watch = new FailureWatch(blocked, () -> node, null, this.exits::add);
+		FailureWatch watch = new FailureWatch(blocked, () -> node, () -> false, this.exits::add);
 		this.opened.push(end::release);
 		this.opened.push(watch);
 		watch.start();

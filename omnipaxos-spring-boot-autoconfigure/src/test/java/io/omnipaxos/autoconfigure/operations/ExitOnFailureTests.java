@@ -7,13 +7,17 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
+import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -34,15 +38,17 @@ class ExitOnFailureTests {
 	@TempDir
 	private Path directory;
 
-	@Test
-	void anIdleNodeExitsWhenH2HasClosedItsDatabase() throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "jdbc", "file" })
+	void anIdleNodeExitsWhenH2HasClosedItsDatabase(String storage) throws Exception {
 		Path output = this.directory.resolve("output");
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp", System.getProperty("java.class.path"),
 				Application.class.getName(), "--omnipaxos.server.pid=1", "--omnipaxos.cluster.nodes=1",
 				"--omnipaxos.shutdown.exit-on-failure=true", "--omnipaxos.storage.jdbc.journal=true",
 				"--omnipaxos.storage.jdbc.initialize-schema=always", "--spring.main.web-application-type=none",
-				"--spring.main.keep-alive=true", "--logging.level.io.omnipaxos=info",
+				"--spring.main.keep-alive=true", "--omnipaxos.storage.type=" + storage,
+				"--omnipaxos.storage.file.path=" + this.directory.resolve("log"), "--logging.level.io.omnipaxos=info",
 				"--spring.datasource.url=jdbc:h2:file:" + this.directory.resolve("node"))
 			.redirectErrorStream(true)
 			.redirectOutput(output.toFile())
@@ -60,7 +66,7 @@ class ExitOnFailureTests {
 	}
 
 	@ImportAutoConfiguration({ DataSourceAutoConfiguration.class, OmniPaxosAutoConfiguration.class,
-			OmniPaxosJdbcStorageAutoConfiguration.class })
+			OmniPaxosJdbcStorageAutoConfiguration.class, OmniPaxosFileStorageAutoConfiguration.class })
 	static class Application {
 
 		public static void main(String[] args) {
@@ -68,8 +74,10 @@ class ExitOnFailureTests {
 			context.getBean(OmniPaxosNode.class).log(words()).append("a").join();
 			JdbcTemplate jdbc = new JdbcTemplate(context.getBean(DataSource.class));
 			// The entry reaches its table a second after the last write of the log.
-			await().atMost(Patience.LIMIT)
-				.until(() -> !jdbc.queryForList("select first_index from omnipaxos_entries").isEmpty());
+			if (context.getBean(StorageFactory.class) instanceof JdbcStorageFactory) {
+				await().atMost(Patience.LIMIT)
+					.until(() -> !jdbc.queryForList("select first_index from omnipaxos_entries").isEmpty());
+			}
 			assertThatExceptionOfType(DataAccessException.class)
 				.isThrownBy(() -> jdbc.queryForList("select rpad(x, 100000000, 'x') from system_range(1, 5)"));
 		}
