@@ -21,6 +21,9 @@ final class Cluster {
 	/** A node has twenty seconds, and 'kv.timeout' for its last requests. */
 	private static final Duration STOP = Duration.ofSeconds(25);
 
+	/** After Ctrl-Z, a launcher keeps its lock, but starts no node. */
+	private static final Duration REQUEST = Duration.ofSeconds(10);
+
 	private final int size;
 
 	private final List<Node> all;
@@ -107,7 +110,7 @@ final class Cluster {
 	/** Returns whether its process is alive. */
 	private BooleanSupplier startAgain(Node node, BooleanSupplier supervised) throws IOException {
 		node.request();
-		Waits.until(Instant.now().plus(START), () -> !node.isRequested() || !supervised.getAsBoolean());
+		Waits.until(Instant.now().plus(REQUEST), () -> !node.isRequested() || !supervised.getAsBoolean());
 		if (node.isRequested()) {
 			node.withdrawRequest();
 			return this.supervisor.start(node);
