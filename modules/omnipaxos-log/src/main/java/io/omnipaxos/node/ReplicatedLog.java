@@ -297,7 +297,10 @@ public interface ReplicatedLog<T> {
 	 */
 	CompletableFuture<Void> snapshot(long index, boolean localOnly);
 
-	/** Replaces all entries that are decided on this node by a snapshot. */
+	/**
+	 * Replaces the entries that this node has stored as decided by a snapshot. The last
+	 * ones that it has learned of may stay in the log.
+	 */
 	CompletableFuture<Void> snapshot(boolean localOnly);
 
 	/** Returns the leader that this node knows. */

@@ -16,13 +16,17 @@ import io.omnipaxos.node.internal.inspect.LogHold;
 import io.omnipaxos.node.state.StateCopy;
 import io.omnipaxos.spring.event.Build.Phase;
 import io.omnipaxos.spring.internal.tables.Digests;
+import io.omnipaxos.spring.internal.tables.RowsAside;
 import io.omnipaxos.spring.internal.tables.TableSchema;
+import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionException;
 
 /**
  * Knows the {@link Build} of a projection's named tables, and leads them to the next one.
@@ -55,6 +59,9 @@ final class Builds {
 	private volatile @Nullable String cause;
 
 	private boolean repairing;
+
+	/** Why the rows had to stay at the last attempt. */
+	private volatile @Nullable String refusal;
 
 	/** Counts how often the tables were emptied, or were about to be. */
 	private final AtomicInteger generation = new AtomicInteger();
@@ -183,8 +190,7 @@ final class Builds {
 		while (!isHeld()) {
 			source.projector().progress().checkRunning();
 			if (System.nanoTime() - deadline > 0) {
-				throw new PositionUnavailableException(
-						"The rows stay, because the storage is too full to keep the entries", null);
+				throw refuse("The rows stay, because the storage is too full to keep the entries", null);
 			}
 			LockSupport.parkNanos(POLL.toNanos());
 		}
@@ -197,9 +203,33 @@ final class Builds {
 			source.projector().progress().checkRunning();
 			String way = (this.current.version() == this.settings.version()) ? "See docs/log/equal-tables.md"
 					: "To continue with them, deploy version " + this.current.version();
-			throw new PositionUnavailableException("The rows stay. %s. A rebuild has no complete source".formatted(way),
-					ex);
+			throw refuse("The rows stay. %s. A rebuild has no complete source".formatted(way), ex);
 		}
+	}
+
+	/**
+	 * Copies rows that differ from those of another node, before they are deleted. No
+	 * vote can tell whether they are wrong, or the last ones that are right.
+	 * @throws PositionUnavailableException if that fails, so that they have to stay
+	 */
+	void keepDisputedRows() {
+		if (!this.current.disputed()) {
+			return;
+		}
+		try {
+			List<String> copies = new RowsAside(this.positions.dataSource(), List.of(this.settings.tables())).copy();
+			if (!copies.isEmpty()) {
+				logger.warn("The rows of the projection {} differ between nodes, so those of this node are kept in {}."
+						+ " Drop these tables when you no longer need them", this.settings.name(), copies);
+			}
+		}
+		catch (DataAccessException | TransactionException ex) {
+			logger.warn("The rows of the projection {} can't be copied", this.settings.name(), LogLines.escape(ex));
+			throw refuse("The rows stay, because they differ between nodes, and can't be"
+					+ " copied to a new table first. The log of this node has the error. Let its user create tables, or"
+					+ " save and delete the rows yourself", null);
+		}
+		change(generation(), (build) -> build.withDispute(false));
 	}
 
 	/**
@@ -215,8 +245,20 @@ final class Builds {
 		boolean repaired = begins ? this.repairing : this.current.repaired();
 		long end = repaired ? Math.min(begins ? previous : this.current.end(), length) : length;
 		save(new Build(this.settings.version(), snapshot, isRebuilding() ? Phase.REBUILDING : this.current.phase(),
-				Math.max(end, 1), repaired));
+				Math.max(end, 1), repaired, false));
 		this.cause = null;
+		this.refusal = null;
+	}
+
+	private PositionUnavailableException refuse(String reason, @Nullable Exception cause) {
+		PositionUnavailableException refused = new PositionUnavailableException(reason, cause);
+		this.refusal = refused.getMessage();
+		return refused;
+	}
+
+	/** Returns why the last rebuild has not begun, or {@code null}. */
+	@Nullable String refusal() {
+		return this.refusal;
 	}
 
 	/** The projection continues at a position that it has checked or written. */

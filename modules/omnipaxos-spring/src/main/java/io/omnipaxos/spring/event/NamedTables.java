@@ -2,6 +2,7 @@ package io.omnipaxos.spring.event;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.spring.event.Build.Phase;
 import io.omnipaxos.spring.internal.tables.ComparedProjection;
 import io.omnipaxos.spring.internal.tables.Comparison;
@@ -50,6 +52,9 @@ final class NamedTables implements ComparedProjection {
 
 	private final FirstCatchUp firstCatchUp = new FirstCatchUp(System::nanoTime);
 
+	/** Columns and sequences that get other values in a rebuild. */
+	private final List<String> varying;
+
 	private volatile Findings findings = Findings.NONE;
 
 	/** The generation of the tables when this node joined its last round. */
@@ -63,6 +68,7 @@ final class NamedTables implements ComparedProjection {
 		this.settings = settings;
 		this.running = running;
 		this.builds = builds;
+		this.varying = builds.schema().varyingValues();
 		this.reader = new TableReader(running, List.of(settings.tables()));
 		this.nodeNames = (pid) -> node.nameOf(new NodeId(pid));
 	}
@@ -138,7 +144,8 @@ final class NamedTables implements ComparedProjection {
 					&& (verdict != before.verdict() || !now.own().equals(before.own()) || before.text().isEmpty())) {
 				logger.warn("{}. {}", now.text(), advice(verdict));
 			}
-			return verdict.applyTo(build);
+			return verdict.applyTo(build)
+				.withDispute(!differences.isEmpty() || (build.disputed() && verdict != Verdict.UNANIMOUS));
 		});
 	}
 
@@ -171,35 +178,38 @@ final class NamedTables implements ComparedProjection {
 		if (shared != null) {
 			return shared;
 		}
+		String refused = this.builds.refusal();
 		if (this.draining || !this.builds.isBuiltAt(this.running.subscription().position())) {
 			SubscriptionStatus status = this.running.subscription().status();
 			String cause = this.builds.cause();
 			String text = "The projection %s builds its tables again%s".formatted(name(),
 					(cause != null) ? ", because " + cause : "");
 			return (status.condition() == Condition.FOLLOWING) ? new HealthReason(HealthCode.TABLES_LOADING, text)
-					: new HealthReason(HealthCode.REBUILD_FAILED, text + ", but " + status.reason());
+					: new HealthReason(HealthCode.REBUILD_FAILED,
+							text + ((refused != null) ? ", but can't begin. " + refused : ", but " + status.reason()));
 		}
 		if (this.builds.current().phase() != Phase.OUTVOTED) {
 			return null;
 		}
 		String text = this.findings.text();
-		return new HealthReason(HealthCode.TABLES_DIVERGED,
-				"%s. %s".formatted(text.isEmpty()
-						? "The tables of the projection %s differed before this node restarted".formatted(name())
-						: text, advice(Verdict.OUTVOTED)));
+		return new HealthReason(HealthCode.TABLES_DIVERGED, "%s. %s".formatted(
+				text.isEmpty() ? "The tables of the projection %s differed before this node restarted".formatted(name())
+						: text,
+				advice(Verdict.OUTVOTED) + ((refused != null) ? ". The last rebuild was refused. " + refused : "")));
 	}
 
 	private String advice(Verdict verdict) {
 		String advice = (verdict == Verdict.OUTVOTED) ? remedy() : verdict.advice();
-		return (verdict == Verdict.CONFIRMED || this.running.source().isComplete()) ? advice : advice
-				+ ". Save the rows before a rebuild or a new version: the first events are gone, so this node may"
-				+ " have the last copy of rows that a snapshot or @StartOver lacks";
+		return (verdict == Verdict.CONFIRMED || this.varying.isEmpty()) ? advice
+				: ("If the projection uses %s, a rebuild changes those values, and does not help: take them from the"
+						+ " entry, and raise the version. Otherwise: %s")
+					.formatted(String.join(", or ", this.varying), advice);
 	}
 
 	private String remedy() {
 		return ("A majority has other rows than this node. To build its tables again, POST {\"operation\":"
 				+ " \"rebuild\", \"listener\": \"%s\"} to /actuator/omnipaxos/%s, on this machine or with the header"
-				+ " OmniPaxos-Secret")
+				+ " OmniPaxos-Secret. Its present rows are then kept in new tables, as they may be the last copy")
 			.formatted(name(), log().name());
 	}
 
@@ -242,6 +252,7 @@ final class NamedTables implements ComparedProjection {
 			// The rebuild checks this again, but a refusal here leaves the node in
 			// service.
 			this.builds.checkedCopy(this.running.source());
+			this.builds.keepDisputedRows();
 			this.draining = true;
 			CompletableFuture.runAsync(this::restart, DaemonThread.after(DRAIN.toMillis(), TimeUnit.MILLISECONDS))
 				.join();
@@ -258,8 +269,34 @@ final class NamedTables implements ComparedProjection {
 		}
 	}
 
+	@Override
+	public boolean isRepairable() {
+		return this.builds.current().phase() == Phase.OUTVOTED && this.varying.isEmpty() && obstacle() == null;
+	}
+
+	@Override
+	public boolean hasDamagedIndex() {
+		return this.running.source().projector().hasMetDamagedIndex();
+	}
+
+	@Override
+	public Optional<String> refillObstacle() {
+		Source source = this.running.source();
+		if (!this.varying.isEmpty()) {
+			return Optional.of("the projection %s may get other values from %s".formatted(name(), this.varying.get(0)));
+		}
+		if (this.builds.current().disputed() && this.builds.current().phase() == Phase.SERVING) {
+			return Optional.of("the rows of the projection %s differ between nodes, and these may be the last copy"
+				.formatted(name()));
+		}
+		boolean fromCopy = source.projector().takesCopy() && !PlainLogs.expires(log());
+		return (fromCopy || source.isComplete()) ? Optional.empty()
+				: Optional.of("the first events of the projection %s are gone, and no @StartOver method replaces them"
+					.formatted(name()));
+	}
+
 	private void restart() {
-		this.running.restart(() -> this.builds.demand("an operator has asked for that", true));
+		this.running.restart(() -> this.builds.demand("an operator or a repair has asked for that", true));
 		this.findings = Findings.NONE;
 	}
 

@@ -1,7 +1,9 @@
 package io.omnipaxos.spring.event;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 import io.omnipaxos.node.AttemptsExhaustedException;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -30,6 +33,9 @@ final class Projector {
 
 	private static final String REPLACED = "it was restored from a backup, continued on one node alone, or started"
 			+ " again with empty storage";
+
+	/** The states of H2 for a row and an index that do not match. */
+	private static final Set<String> DAMAGED_INDEX = Set.of("90112", "90143");
 
 	private final Projection settings;
 
@@ -77,6 +83,8 @@ final class Projector {
 
 	private boolean warnedOfAdvice;
 
+	private volatile boolean damagedIndex;
+
 	Projector(Projection settings, EventMethods methods, Positions positions, Source source,
 			@Nullable EmptyStartGuard guard, @Nullable Builds builds) {
 		this.builds = builds;
@@ -97,6 +105,16 @@ final class Projector {
 	 */
 	OptionalLong checkpoint() {
 		return this.checkpoint;
+	}
+
+	/** Returns whether the projection can fill empty tables from a snapshot or state. */
+	boolean takesCopy() {
+		return this.methods.takesCopy();
+	}
+
+	/** Returns whether the last attempt to start over has failed for that reason. */
+	boolean hasMetDamagedIndex() {
+		return this.damagedIndex;
 	}
 
 	Gap gap() {
@@ -290,6 +308,9 @@ final class Projector {
 	}
 
 	private Position startOver(Position found, StateCopy<?> copy, @Nullable String obstacle) {
+		if (this.builds != null) {
+			this.builds.keepDisputedRows();
+		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");
 		// Without retention, the storage may have no room for the entries of a slow fill.
@@ -299,11 +320,14 @@ final class Projector {
 		Position wanted = found.movedToCopy(copy.next(), this.source.place(copy.next()), this.owner);
 		try {
 			boolean done = this.progress.fill(() -> fill(found, wanted, copy));
+			this.damagedIndex = false;
 			this.attempts = 0;
 			this.moved |= done;
 			return done ? wanted : begin();
 		}
 		catch (RuntimeException ex) {
+			this.damagedIndex = NestedExceptionUtils.getMostSpecificCause(ex) instanceof SQLException sql
+					&& DAMAGED_INDEX.contains(String.valueOf(sql.getSQLState()));
 			throw (isLast(ex, Position.STARTING_OVER) && !this.settings.skip()) ? stopped(ex) : ex;
 		}
 	}

@@ -28,7 +28,7 @@ enum Verdict {
 
 	OUTVOTED_BY_SNAPSHOTS(
 			"This node keeps serving, because the others may have filled their tables from a later snapshot,"
-					+ " which may lack rows"),
+					+ " which may lack rows. This node would then have their last copy"),
 
 	OUTVOTED("");
 

@@ -176,6 +176,11 @@ final class TableCluster implements AutoCloseable {
 	}
 
 	@Projection(name = "stock", tables = "stock", version = 2)
+	static class NextFromSnapshot extends FromSnapshot {
+
+	}
+
+	@Projection(name = "stock", tables = "stock", version = 2)
 	static class Dozens extends Stock {
 
 		@Override

@@ -1,6 +1,7 @@
 package io.omnipaxos.spring.internal.tables;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -58,6 +59,20 @@ public interface ComparedProjection {
 	 * @throws IllegalStateException with the reason, if the rows have to stay
 	 */
 	CompletableFuture<Void> rebuild();
+
+	/**
+	 * Returns whether a majority has other rows, and a rebuild can begin, and is likely
+	 * to give this node the same ones.
+	 */
+	boolean isRepairable();
+
+	/** Returns whether a rebuild fails because H2 has a row that its index lacks. */
+	boolean hasDamagedIndex();
+
+	/**
+	 * Returns why empty tables might not get the same rows again. It continues "because".
+	 */
+	Optional<String> refillObstacle();
 
 	/** Looks whether another process has rebuilt the same tables. */
 	void lookForOthers();

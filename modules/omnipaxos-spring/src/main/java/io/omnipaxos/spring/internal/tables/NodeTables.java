@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,8 +14,11 @@ import java.util.stream.Stream;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthReason;
+import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The named tables of all projections on a node, for health, meters, the endpoint and
@@ -22,9 +26,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeTables {
 
+	private static final Logger logger = LoggerFactory.getLogger(NodeTables.class);
+
+	/** Each attempt reads the whole log. */
+	private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(1);
+
 	private final Duration interval;
 
 	private final List<Consumer<ComparedProjection>> observers = new ArrayList<>();
+
+	private final AtomicLong repairs = new AtomicLong();
+
+	/** When a repair may be tried next, as {@link System#nanoTime()} counts. */
+	private long repairAt = System.nanoTime();
 
 	private volatile List<ComparedProjection> projections = List.of();
 
@@ -106,10 +120,37 @@ public final class NodeTables {
 			.toArray(CompletableFuture<?>[]::new);
 		if (rebuilds.length == 0) {
 			throw new IllegalArgumentException(
-					"'rebuild' needs a projection with 'tables' in @Projection. Those of %s are %s"
-						.formatted(log.name(), of(log).map(ComparedProjection::name).toList()));
+					"'rebuild' needs a projection with 'tables' in @Projection%s. Those of %s are %s".formatted(
+							(projection != null) ? ", and none has this name" : "", log.name(),
+							of(log).map(ComparedProjection::name).toList()));
 		}
 		return CompletableFuture.allOf(rebuilds);
+	}
+
+	/**
+	 * Begins to rebuild the tables that a majority has outvoted. If they still differ
+	 * afterwards, they are not outvoted again. Blocks its caller, which is one thread.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored") // Health shows how a rebuild goes on.
+	public void repair() {
+		for (ComparedProjection projection : this.projections) {
+			if (System.nanoTime() - this.repairAt >= 0 && projection.isRepairable()) {
+				try {
+					projection.rebuild();
+					this.repairs.incrementAndGet();
+				}
+				catch (IllegalStateException ex) {
+					this.repairAt = System.nanoTime() + PAUSE_AFTER_REFUSAL.toNanos();
+					logger.warn("The tables of the projection {} are not repaired: {}", projection.name(),
+							LogLines.escape(String.valueOf(ex.getMessage())));
+				}
+			}
+		}
+	}
+
+	/** Returns how many rebuilds {@link #repair()} has begun. */
+	public long repairs() {
+		return this.repairs.get();
 	}
 
 	private Stream<ComparedProjection> of(ReplicatedLog<?> log) {
