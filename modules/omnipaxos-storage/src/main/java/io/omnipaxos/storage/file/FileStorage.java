@@ -10,6 +10,7 @@ import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StorageUnavailableException;
@@ -206,6 +207,9 @@ final class FileStorage implements Storage {
 
 	private StorageException unreadable(IOException cause) {
 		String message = "Log %s can't be read: %s".formatted(this.log.name(), cause.getMessage());
+		if (cause instanceof NoSuchFileException) {
+			return new StorageDamagedException(message + " is missing", cause);
+		}
 		return Disk.isPassing(cause) ? new StorageUnavailableException(message, cause)
 				: new StorageException(message, cause);
 	}

@@ -1,12 +1,14 @@
 package io.omnipaxos.storage.file;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.Damage;
 import io.omnipaxos.storage.format.DiskSpace;
@@ -105,17 +107,20 @@ record LogFiles(Path directory, String name, LogOwner owner, long segmentSize, D
 
 	/** Returns an exception for a file without its end. */
 	StorageException cutShort(Path file) {
-		return new StorageException(("Log %s: the file %s is truncated, for example by an incomplete copy. Copy it"
-				+ " again. If the original is lost, start this node with an empty directory, as a node that has lost"
-				+ " its storage")
-			.formatted(this.name, file), null);
+		return new StorageDamagedException(
+				("Log %s: the file %s is truncated, for example by an incomplete copy. Copy it"
+						+ " again. If the original is lost, start this node with an empty directory, as a node that has lost"
+						+ " its storage")
+					.formatted(this.name, file),
+				null);
 	}
 
-	/** Returns an exception for a missing file. */
+	/** Returns an exception for a missing file. One that can't be seen is no damage. */
 	StorageException missing(Path file) {
-		return new StorageException(("Log %s: %s is missing. Restore it. If it is lost, start this node with an empty"
+		String message = ("Log %s: %s is missing. Restore it. If it is lost, start this node with an empty"
 				+ " directory, as a node that has lost its storage")
-			.formatted(this.name, file), null);
+			.formatted(this.name, file);
+		return Files.notExists(file) ? new StorageDamagedException(message, null) : new StorageException(message, null);
 	}
 
 }

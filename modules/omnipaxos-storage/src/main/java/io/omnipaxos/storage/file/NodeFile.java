@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.disk.Disk;
@@ -142,12 +143,12 @@ final class NodeFile {
 					null);
 		}
 		if (names.stream().anyMatch((name) -> name.matches(LogFiles.DIRECTORY + "\\d+"))) {
-			throw new StorageException(
-					("The directory %s contains logs, but the file %s, which identifies their owner, is missing."
-							+ " Restore it. If it is lost, start this node with an empty directory, as a node that has"
-							+ " lost its storage")
-						.formatted(directory, NAME),
-					null);
+			String message = ("The directory %s contains logs, but the file %s, which identifies their owner, is missing."
+					+ " Restore it. If it is lost, start this node with an empty directory, as a node that has"
+					+ " lost its storage")
+				.formatted(directory, NAME);
+			throw names.contains(NAME) ? new StorageException(message, null)
+					: new StorageDamagedException(message, null);
 		}
 	}
 

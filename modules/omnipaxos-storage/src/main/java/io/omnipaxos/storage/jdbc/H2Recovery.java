@@ -276,7 +276,7 @@ public final class H2Recovery {
 		}
 	}
 
-	private static @Nullable String urlOf(DataSource dataSource) {
+	static @Nullable String urlOf(DataSource dataSource) {
 		DataSource pool = unwrapped(dataSource);
 		for (Method method : pool.getClass().getMethods()) {
 			if (URL_GETTERS.contains(method.getName()) && method.getParameterCount() == 0) {

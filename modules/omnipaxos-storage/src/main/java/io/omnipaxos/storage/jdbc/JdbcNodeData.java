@@ -17,6 +17,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
 import io.omnipaxos.support.internal.shared.Schema;
@@ -108,6 +109,11 @@ public final class JdbcNodeData implements NodeData {
 	/** Returns the file of a database, or {@code null} if it does not have its own. */
 	public static @Nullable Path fileOf(String url) {
 		return H2Recovery.fileOf(url);
+	}
+
+	/** Returns the file of a data source, without a connection, if that is known. */
+	public static Optional<Path> fileOf(DataSource dataSource) {
+		return Optional.ofNullable(H2Recovery.urlOf(dataSource)).map(H2Recovery::fileOf);
 	}
 
 	private boolean createTables(Connection connection) throws SQLException {

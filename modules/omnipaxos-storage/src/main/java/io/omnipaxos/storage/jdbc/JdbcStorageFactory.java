@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
 import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageIdentityException;
@@ -158,10 +159,11 @@ public final class JdbcStorageFactory implements StorageFactory {
 		while (cause != null && !(cause instanceof SQLException)) {
 			cause = cause.getCause();
 		}
-		return new StorageException(
-				"The database can't be used: "
-						+ ((cause instanceof SQLException ex) ? SqlFailures.reasonOf(ex) : failure.getMessage()),
-				(cause != null) ? cause : failure);
+		if (!(cause instanceof SQLException ex)) {
+			return new StorageException("The database can't be used: " + failure.getMessage(), failure);
+		}
+		String message = "The database can't be used: " + SqlFailures.reasonOf(ex);
+		return SqlFailures.isDamage(ex) ? new StorageDamagedException(message, ex) : new StorageException(message, ex);
 	}
 
 	/** Returns where the logs are. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.EntryBlock;
 import io.omnipaxos.storage.format.LogHeader;
@@ -136,12 +137,14 @@ final class JournalRecovery {
 			return new StorageException("The journal of log %s can't be used: %s".formatted(log, cause.getMessage()),
 					cause);
 		}
-		return new StorageException(("The latest writes of log %s are in the journal %s, which %s. If the database was"
-				+ " copied after a crash, copy all its files. If the journal is lost, as in a backup of a running"
-				+ " node, create the empty file %s, and start again. A single node then loses up to a second of writes."
-				+ " A node with peers gets those writes back, but has no vote until you add it again."
-				+ " If that leaves no majority, see docs/log/lost-disk.md")
-			.formatted(log, database.journal(), cause.getMessage(), consentOf(database.path())), null);
+		return new StorageDamagedException(
+				("The latest writes of log %s are in the journal %s, which %s. If the database was"
+						+ " copied after a crash, copy all its files. If the journal is lost, as in a backup of a running"
+						+ " node, create the empty file %s, and start again. A single node then loses up to a second of writes."
+						+ " A node with peers gets those writes back, but has no vote until you add it again."
+						+ " If that leaves no majority, see docs/log/lost-disk.md")
+					.formatted(log, database.journal(), cause.getMessage(), consentOf(database.path())),
+				null);
 	}
 
 }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
@@ -19,6 +22,13 @@ final class SqlFailures {
 
 	/** The state with which H2 reports a page that it can't read. */
 	private static final String FILE_CORRUPTED = "90030";
+
+	/** H2 passes some of these on as general errors. Its classes may be absent. */
+	private static final Pattern STORE_CORRUPTED = Pattern
+		.compile("(?s)org\\.h2\\.mvstore\\.MVStoreException: .*\\[[\\d.]+/6]");
+
+	/** Causes may form a circle. */
+	private static final int MOST_CAUSES = 20;
 
 	private SqlFailures() {
 	}
@@ -53,6 +63,13 @@ final class SqlFailures {
 		}
 	}
 
+	static boolean isDamage(SQLException failure) {
+		return FILE_CORRUPTED.equals(failure.getSQLState())
+				|| Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+					.limit(MOST_CAUSES)
+					.anyMatch((cause) -> STORE_CORRUPTED.matcher(cause.toString()).matches());
+	}
+
 	static boolean isTableMissing(SQLException failure) {
 		return SqlFault.of(failure) == SqlFault.MISSING_TABLE;
 	}
@@ -76,7 +93,7 @@ final class SqlFailures {
 				.formatted(what, dialect.platform(), failure.getMessage()), failure);
 		}
 		String message = "%s: %s".formatted(what, reasonOf(failure));
-		if (FILE_CORRUPTED.equals(failure.getSQLState())) {
+		if (isDamage(failure)) {
 			return new StorageDamagedException(message, failure);
 		}
 		return isPassing(failure) ? new StorageUnavailableException(message, failure)

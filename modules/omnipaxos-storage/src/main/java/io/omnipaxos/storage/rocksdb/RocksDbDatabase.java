@@ -14,9 +14,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
-import org.jspecify.annotations.Nullable;
 import io.omnipaxos.storage.format.DirectoryProblem;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -26,6 +27,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
@@ -258,7 +260,9 @@ final class RocksDbDatabase implements AutoCloseable {
 	}
 
 	private static StorageException failure(String done, RocksDBException cause) {
-		return new StorageException("RocksDB can't be %s: %s".formatted(done, cause.getMessage()), cause);
+		String message = "RocksDB can't be %s: %s".formatted(done, cause.getMessage());
+		boolean damaged = cause.getStatus() != null && cause.getStatus().getCode() == Status.Code.Corruption;
+		return damaged ? new StorageDamagedException(message, cause) : new StorageException(message, cause);
 	}
 
 	private void leave(Lock lock) {
