@@ -28,9 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FailureWatch extends Lookout implements AutoCloseable {
 
-	/** {@code EX_TEMPFAIL}, by which a script can tell this exit from a refused start. */
-	static final int STATUS = 75;
-
 	private static final Logger logger = LoggerFactory.getLogger(FailureWatch.class);
 
 	/** Looks are counted instead of seconds, because a process may be paused. */

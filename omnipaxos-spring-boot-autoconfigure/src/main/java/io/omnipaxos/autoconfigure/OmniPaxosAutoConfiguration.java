@@ -213,7 +213,7 @@ public final class OmniPaxosAutoConfiguration {
 		boolean wanted = mode != ClusterMode.DATABASE && mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
 		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")),
 				() -> formation.storingNode(node), new H2Probe(beans),
-				wanted ? (reason) -> ProcessExit.begin(reason, FailureWatch.STATUS) : null);
+				wanted ? (reason) -> ProcessExit.begin(reason, ProcessExit.TEMPORARY_FAILURE) : null);
 	}
 
 	@Bean

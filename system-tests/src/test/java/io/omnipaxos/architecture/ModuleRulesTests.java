@@ -79,10 +79,11 @@ class ModuleRulesTests {
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.core.internal.relay")), //
 			Map.entry("omnipaxos-http", List.of("io.omnipaxos.core.internal.relay")), //
 			Map.entry("omnipaxos-storage",
-					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.support.internal.copy")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.support.internal.copy",
+							"io.omnipaxos.support.internal.repair")), //
 			Map.entry("omnipaxos-log",
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.support.internal.copy",
-							"io.omnipaxos.core.internal.relay")), //
+							"io.omnipaxos.support.internal.repair", "io.omnipaxos.core.internal.relay")), //
 			Map.entry("omnipaxos-node", List.of("io.omnipaxos.support.internal.copy")), //
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("io.omnipaxos.support.internal.copy", "io.omnipaxos.node.internal.backup",
@@ -90,7 +91,9 @@ class ModuleRulesTests {
 							"io.omnipaxos.storage.internal.url", "io.omnipaxos.node.internal.inspect",
 							"io.omnipaxos.work.internal", "io.omnipaxos.support.internal.shared",
 							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal",
-							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.tables")), //
+							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.tables",
+							"io.omnipaxos.support.internal.repair", "io.omnipaxos.storage.internal.repair",
+							"io.omnipaxos.node.internal.repair")), //
 			Map.entry("omnipaxos-spring-boot-test", List.of("io.omnipaxos.spring.internal.tables")), //
 			Map.entry("omnipaxos-simulation",
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared")), //

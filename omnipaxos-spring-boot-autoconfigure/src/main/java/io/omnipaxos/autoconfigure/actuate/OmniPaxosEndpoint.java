@@ -66,7 +66,7 @@ public class OmniPaxosEndpoint {
 	 * @param states replicated states on the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states) {
-		this(new Operations(node, states, null, new Backups(node, true), new NodeTables()), tickInterval, null);
+		this(new Operations(node, states, null, new Backups(node, true), new NodeTables(), null), tickInterval, null);
 	}
 
 	OmniPaxosEndpoint(Operations operations, Duration tickInterval, @Nullable NodeHealth health) {
@@ -110,7 +110,8 @@ public class OmniPaxosEndpoint {
 	 * replace a replicated state of this node by that of another node,
 	 * {@code reset-time}, {@code pause} and {@code resume} for a listener on this node,
 	 * {@code forget} for an effect that no node has any more, {@code compare} for the
-	 * tables of all projections, or {@code rebuild} for those of this log on this node
+	 * tables of all projections, {@code rebuild} for those of this log on this node, or
+	 * {@code scrub} for the storage of this node
 	 * @param node pid of the next leader
 	 * @param index first index to keep when the log is trimmed
 	 * @param listener name of the listener to pause or resume, of the effect, or of the

@@ -4,6 +4,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.repair.SelfRepair;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
 import io.omnipaxos.spring.internal.tables.NodeTables;
@@ -34,9 +35,10 @@ public final class OmniPaxosEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	OmniPaxosEndpoint omniPaxosEndpoint(OmniPaxosNode node, OmniPaxosProperties properties,
 			ObjectProvider<Replicated<?>> states, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
-			ObjectProvider<NodeTables> tables, Environment environment) {
-		return new OmniPaxosEndpoint(new Operations(node, states::stream, guard.getIfAvailable(),
-				Backups.asConfigured(node, environment), tables.getIfAvailable(NodeTables::new)),
+			ObjectProvider<NodeTables> tables, ObjectProvider<SelfRepair> repair, Environment environment) {
+		return new OmniPaxosEndpoint(
+				new Operations(node, states::stream, guard.getIfAvailable(), Backups.asConfigured(node, environment),
+						tables.getIfAvailable(NodeTables::new), repair.getIfAvailable()),
 				properties.tickInterval(), watch.health());
 	}
 

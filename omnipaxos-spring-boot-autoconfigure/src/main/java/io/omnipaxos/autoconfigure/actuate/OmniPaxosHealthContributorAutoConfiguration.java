@@ -4,6 +4,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.repair.SelfRepair;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -29,8 +30,8 @@ public final class OmniPaxosHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "omniPaxosHealthIndicator", "omniPaxosHealthContributor" })
 	OmniPaxosHealthIndicator omniPaxosHealthContributor(OmniPaxosNode node, ProgressWatch watch,
-			ObjectProvider<StorageFactory> storage) {
-		return new OmniPaxosHealthIndicator(node, watch.health(), storage.getIfUnique());
+			ObjectProvider<StorageFactory> storage, ObjectProvider<SelfRepair> repair) {
+		return new OmniPaxosHealthIndicator(node, watch.health(), storage.getIfUnique(), repair.getIfAvailable());
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 import io.omnipaxos.core.ReplicaStatus;
@@ -11,6 +12,8 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.node.internal.repair.Scrub;
+import io.omnipaxos.node.internal.repair.SelfRepair;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
@@ -37,11 +40,15 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 
 	private final @Nullable StorageFactory storage;
 
-	OmniPaxosHealthIndicator(OmniPaxosNode node, NodeHealth health, @Nullable StorageFactory storage) {
+	private final @Nullable SelfRepair repair;
+
+	OmniPaxosHealthIndicator(OmniPaxosNode node, NodeHealth health, @Nullable StorageFactory storage,
+			@Nullable SelfRepair repair) {
 		super("Can't determine the health of OmniPaxos");
 		this.node = node;
 		this.health = health;
 		this.storage = storage;
+		this.repair = repair;
 	}
 
 	@Override
@@ -63,6 +70,19 @@ public class OmniPaxosHealthIndicator extends AbstractHealthIndicator {
 		if (this.storage instanceof JdbcStorageFactory database) {
 			database.isH2Protected().ifPresent((yes) -> builder.withDetail("h2ProtectedFromPowerCuts", yes));
 		}
+		if (this.repair != null) {
+			builder.withDetail("repair", details(this.repair));
+		}
+	}
+
+	private static Map<String, Object> details(SelfRepair repair) {
+		Map<String, Object> details = new LinkedHashMap<>();
+		Scrub.Result last = repair.scrub().last();
+		details.put("scrub", (last != null) ? last.outcome().name().toLowerCase(Locale.ROOT) : "running");
+		details.put("scrubAgeSeconds", repair.scrub().age().toSeconds());
+		repair.damage().ifPresent((damage) -> details.put("damage", damage));
+		repair.waiting().ifPresent((reason) -> details.put("waitsBecause", reason));
+		return details;
 	}
 
 	/** Returns the members to which this node can't send messages, with the reasons. */

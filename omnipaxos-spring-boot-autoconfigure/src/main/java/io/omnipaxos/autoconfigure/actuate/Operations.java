@@ -23,6 +23,8 @@ import io.omnipaxos.node.SubscriptionStatus.Condition;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.inspect.TrimCheck;
+import io.omnipaxos.node.internal.repair.Scrub;
+import io.omnipaxos.node.internal.repair.SelfRepair;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
@@ -32,6 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.Assert;
 
 /**
  * Defines each operation of operators: its parameters, what it does, and when health
@@ -42,9 +45,10 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * @param guard holds writes after an empty start, or {@code null}
  * @param backups takes backups of it
  * @param tables the tables that its projections name
+ * @param repair its repair, or {@code null} if that is off
  */
 record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable EmptyStartGuard guard,
-		Backups backups, NodeTables tables) {
+		Backups backups, NodeTables tables, @Nullable SelfRepair repair) {
 
 	private static final Logger logger = LoggerFactory.getLogger(Operations.class);
 
@@ -171,15 +175,28 @@ record Operations(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @N
 				.advisedIf(reports(List.of(log), HealthCode.CLOCK_OFF, HealthCode.STATE_FAILED));
 			case "compare" -> compare(log);
 			case "rebuild" -> rebuild(log, null);
+			case "scrub" -> scrub();
 			case "pause", "resume", "forget" -> invalid("'%s' needs the name of a 'listener'".formatted(operation));
 			default -> invalid("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause',"
-					+ " 'resume', 'forget', 'compare' or 'rebuild', and not '" + operation + "'");
+					+ " 'resume', 'forget', 'compare', 'rebuild' or 'scrub', and not '" + operation + "'");
 		};
 	}
 
 	private Operation<OperationAnswer> compare(ReplicatedLog<?> log) {
 		return awaiting("compare the tables", this.tables::compare, Function.identity())
 			.advisedIf(reports(List.of(log), HealthCode.TABLES_DIVERGED, HealthCode.TABLES_DIFFER));
+	}
+
+	/** It changes nothing, so it needs no endpoint that takes all operations. */
+	private Operation<OperationAnswer> scrub() {
+		SelfRepair own = this.repair;
+		if (own == null) {
+			return invalid("'scrub' needs 'omnipaxos.storage.repair=true', and logs on a disk of this node");
+		}
+		return awaiting("scrub the storage", () -> own.scrub().request().thenApply((result) -> {
+			Assert.state(result.outcome() == Scrub.Outcome.CLEAN, result::text);
+			return result.text();
+		}), Function.identity()).advisedIf((health) -> true);
 	}
 
 	private Operation<OperationAnswer> rebuild(ReplicatedLog<?> log, @Nullable String projection) {

@@ -9,6 +9,7 @@ import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
 import io.omnipaxos.autoconfigure.internal.EndpointPath;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.repair.SelfRepair;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
 import io.omnipaxos.spring.internal.tables.NodeTables;
 import jakarta.servlet.Filter;
@@ -55,11 +56,11 @@ class RemedyManagementConfiguration {
 
 	@Bean
 	Remedies omniPaxosRemedies(OmniPaxosNode node, ProgressWatch watch, ObjectProvider<EmptyStartGuard> guard,
-			ObjectProvider<NodeTables> tables, Environment environment, PathMappedEndpoints exposed,
-			EndpointAccessResolver access) {
+			ObjectProvider<NodeTables> tables, ObjectProvider<SelfRepair> repair, Environment environment,
+			PathMappedEndpoints exposed, EndpointAccessResolver access) {
 		return new Remedies(watch.health(),
 				new Operations(node, Stream::empty, guard.getIfAvailable(), Backups.asConfigured(node, environment),
-						tables.getIfAvailable(NodeTables::new)),
+						tables.getIfAvailable(NodeTables::new), repair.getIfAvailable()),
 				secretsOf(environment), exposed.getPath(ENDPOINT) != null
 						&& access.accessFor(ENDPOINT, Access.READ_ONLY) == Access.UNRESTRICTED);
 	}

@@ -18,6 +18,9 @@ public final class ProcessExit {
 
 	public static final String PROPERTY = "omnipaxos.shutdown.exit-on-failure";
 
+	/** {@code EX_TEMPFAIL}, by which a script can tell this exit from a refused start. */
+	public static final int TEMPORARY_FAILURE = 75;
+
 	private static final Logger logger = LoggerFactory.getLogger(ProcessExit.class);
 
 	/** No platform kills this process if its shutdown hangs, as none has asked for it. */

@@ -169,7 +169,7 @@ class ActuatorAutoConfigurationTests {
 	void aNodeThatIsNotStartedIsDown() {
 		this.alone.run((context) -> {
 			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
-			assertThat(health(new OmniPaxosHealthIndicator(node, new NodeHealth(node), null)))
+			assertThat(health(new OmniPaxosHealthIndicator(node, new NodeHealth(node), null, null)))
 				.returns(Status.DOWN, Health::getStatus)
 				.satisfies((health) -> assertThat(health.getDetails().get("logs")).asString()
 					.contains("code=not-started"));

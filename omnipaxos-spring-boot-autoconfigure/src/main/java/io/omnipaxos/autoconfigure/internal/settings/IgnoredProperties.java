@@ -28,7 +28,7 @@ final class IgnoredProperties {
 		only(Set.of(ClusterMode.NETWORK), "cluster.founders", "cluster.voters", "cluster.replace-after",
 				"cluster.machine", "shutdown.vote-timeout");
 		only(Set.of(ClusterMode.STATIC, ClusterMode.NETWORK), "transport", "peers", "peer-address", "storage.file",
-				"storage.rocksdb", "backup");
+				"storage.rocksdb", "backup", "storage.repair");
 	}
 
 	private IgnoredProperties() {

@@ -11,6 +11,7 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.node.ReplicaStoppedException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ final class OpenLog implements LogSource, AutoCloseable {
 	private final ReadWriteLock lock = new ReentrantReadWriteLock();
 
 	private boolean closed;
+
+	private volatile @Nullable String damage;
 
 	OpenLog(Storage storage) {
 		this.storage = storage;
@@ -50,9 +53,22 @@ final class OpenLog implements LogSource, AutoCloseable {
 			}
 			return reading.get();
 		}
+		catch (StorageDamagedException ex) {
+			this.damage = ex.getMessage();
+			throw ex;
+		}
 		finally {
 			this.lock.readLock().unlock();
 		}
+	}
+
+	/** Describes the latest damage that a read has met, or returns {@code null}. */
+	@Nullable String damage() {
+		return this.damage;
+	}
+
+	void forgetDamage() {
+		this.damage = null;
 	}
 
 	/** Stops retries of failed operations, as the log is being closed. */

@@ -42,7 +42,8 @@ final class PieceReader {
 
 	private final OccasionalThread thread;
 
-	private volatile @Nullable String damage;
+	/** Whether damage was logged. For the thread that reads. */
+	private boolean warned;
 
 	/**
 	 * Creates a reader.
@@ -106,19 +107,14 @@ final class PieceReader {
 		// The peer has no vote that counts yet, so this node's may be needed for a
 		// majority.
 		catch (StorageDamagedException ex) {
-			if (this.damage == null) {
+			if (!this.warned) {
 				logger.error("The entries for {} are damaged. It has to get them from another node", peer, ex);
 			}
-			this.damage = ex.getMessage();
+			this.warned = true;
 		}
 		catch (Throwable ex) {
 			this.inbox.offer(new Failure(ex));
 		}
-	}
-
-	/** Describes the latest damage that a read has met, or returns {@code null}. */
-	@Nullable String damage() {
-		return this.damage;
 	}
 
 	/** Starts no more reads. Does not wait for one in progress. */

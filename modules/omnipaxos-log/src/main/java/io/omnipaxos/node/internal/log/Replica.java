@@ -220,9 +220,14 @@ public final class Replica {
 		this.inputs.admitOnly(messages);
 	}
 
-	/** Describes damage that a peer's catch-up has met, or returns {@code null}. */
+	/** Describes damage that a read has met, or returns {@code null}. */
 	public @Nullable String damage() {
-		return this.pieces.damage();
+		return this.stored.damage();
+	}
+
+	/** All that is stored was read since, so the damage was compacted, or a misread. */
+	public void forgetDamage() {
+		this.stored.forgetDamage();
 	}
 
 	public DiskProgress progress() {

@@ -161,7 +161,15 @@ public final class DefaultReplicatedLog<T>
 		return this.life.releases.lowestRelease();
 	}
 
+	/** Takes the vote in the first configuration, without the report of a peer. */
+	public void startWithoutVote() {
+		this.life.emptied = true;
+	}
+
 	void starting(Replica starting, Release.Source peers) {
+		if (this.life.emptied) {
+			starting.becomeLearner(starting.view().status().configuration().configurationId());
+		}
 		this.life.releases = (this.participants instanceof Release.Source own) ? own : peers;
 		this.gate.starting(starting);
 		expiry().ifPresent((guard) -> guard.starting(starting.view()));

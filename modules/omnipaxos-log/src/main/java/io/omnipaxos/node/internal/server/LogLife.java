@@ -27,6 +27,9 @@ final class LogLife {
 	/** There will be no replica. */
 	volatile boolean abandoned;
 
+	/** The node has given up the storage with which it has voted. */
+	volatile boolean emptied;
+
 	volatile @Nullable RegularSnapshots snapshots;
 
 	volatile @Nullable Retention retention;

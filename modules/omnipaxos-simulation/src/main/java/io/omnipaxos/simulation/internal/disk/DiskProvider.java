@@ -155,19 +155,21 @@ final class DiskProvider extends FileSystemProvider {
 	}
 
 	/**
-	 * Only moves files within a directory, because other moves are not atomic after a
-	 * power failure.
+	 * A move to another directory is atomic as in a journaling file system. Directories
+	 * lose their changes separately here, so it is also durable at once.
 	 */
 	@Override
 	public void move(Path from, Path to, CopyOption... options) throws IOException {
 		Object moved = get(from);
 		Directory parent = parentOf(from);
-		if (parent != parentOf(to)) {
-			throw new UnsupportedOperationException("%s and %s are in different directories".formatted(from, to));
-		}
+		Directory target = parentOf(to);
 		willChange(parent);
 		parent.entries().remove(nameOf(from));
-		parent.entries().put(nameOf(to), moved);
+		target.entries().put(nameOf(to), moved);
+		if (parent != target) {
+			parent.sync();
+			target.sync();
+		}
 	}
 
 	@Override

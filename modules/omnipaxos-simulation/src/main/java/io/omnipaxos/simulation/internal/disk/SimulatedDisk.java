@@ -63,6 +63,8 @@ public final class SimulatedDisk extends FileSystem {
 
 	private volatile boolean hanging;
 
+	private Duration slowness = Duration.ZERO;
+
 	private @Nullable Runnable blow;
 
 	/** Remaining number of changes before the scheduled crash. */
@@ -145,6 +147,11 @@ public final class SimulatedDisk extends FileSystem {
 		this.hanging = hanging;
 	}
 
+	/** Adds a time to each sync. */
+	public void slowDown(Duration more) {
+		this.slowness = more;
+	}
+
 	/** Prevents the process from opening files, or allows it again. */
 	public void setOutOfDescriptors(boolean used) {
 		this.descriptorsUsed = used;
@@ -155,6 +162,7 @@ public final class SimulatedDisk extends FileSystem {
 		makeRoom();
 		this.failing = false;
 		this.hanging = false;
+		this.slowness = Duration.ZERO;
 		this.descriptorsUsed = false;
 	}
 
@@ -191,7 +199,8 @@ public final class SimulatedDisk extends FileSystem {
 	void use(String what, DiskPath path) throws IOException {
 		try {
 			if (what.equals("sync")) {
-				TimeUnit.NANOSECONDS.sleep(this.random.nextInt(100_000, this.longestSync.getNano()));
+				TimeUnit.NANOSECONDS
+					.sleep(this.random.nextInt(100_000, this.longestSync.getNano()) + this.slowness.toNanos());
 			}
 			while (this.hanging) {
 				TimeUnit.MILLISECONDS.sleep(10);

@@ -116,6 +116,27 @@ public final class EmbeddedH2 {
 		}
 	}
 
+	/**
+	 * Lets the next queries read the file, except for the top page of each table.
+	 * @return {@code false} if the file has lost its header, which H2 only reads when it
+	 * opens the file
+	 */
+	public static boolean reread(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			// Any such statement keeps all sessions from reusing the result of a query.
+			statement.execute("set @omnipaxos = null");
+			H2Store store = H2Store.of(connection);
+			if (store != null) {
+				store.dropCache();
+			}
+			return store == null || store.hasHeader();
+		}
+		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			warn(connection, ex);
+			return true;
+		}
+	}
+
 	/** Forces all commits to the disk. */
 	public static void sync(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement()) {

@@ -100,6 +100,11 @@ public final class H2File {
 		return named ? -1 : latest.version();
 	}
 
+	/** H2 writes its two headers in turns, so this may be asked while it has the file. */
+	boolean hasHeader() throws IOException {
+		return header() != null;
+	}
+
 	/** Erases the footers of recent chunks that lack pages, so that H2 ignores them. */
 	private void discardTorn(List<Chunk> chunks) throws IOException {
 		long since = chunks.stream().mapToLong(Chunk::time).max().orElse(0) - UNSYNCED_MILLIS;

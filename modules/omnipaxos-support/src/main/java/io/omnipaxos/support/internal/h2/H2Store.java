@@ -111,6 +111,22 @@ final class H2Store {
 		return this.openFile;
 	}
 
+	/** H2 has no other public way to empty its cache of pages. */
+	void dropCache() {
+		if (this.file.getCacheSize() > 0) {
+			this.file.setCacheSize(this.file.getCacheSize());
+		}
+	}
+
+	boolean hasHeader() throws ReflectiveOperationException, SQLException {
+		try {
+			return new H2File((FileChannel) this.channel.get(this.file)).hasHeader();
+		}
+		catch (IOException ex) {
+			throw new SQLException("The header of the file can't be read", ex);
+		}
+	}
+
 	/** Keeps interrupts from closing the file, which needs no sync. */
 	void shield() throws ReflectiveOperationException {
 		synchronized (this.file) {
