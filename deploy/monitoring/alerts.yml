@@ -92,6 +92,26 @@ groups:
           description: "The log of the node whose turn it is says why."
           runbook_url: "docs/operate/alerts.md#omnipaxosbackupold"
 
+      - alert: OmniPaxosScrubOld
+        expr: omnipaxos_scrub_age_seconds > 2 * omnipaxos_scrub_interval_seconds
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No scrub has read the storage of {{ $labels.instance }}"
+          description: "Its log says why the scrub fails."
+          runbook_url: "docs/operate/alerts.md#omnipaxosscrubold"
+
+      - alert: OmniPaxosNodeRepaired
+        expr: omnipaxos_repair_storages > 0 or increase(omnipaxos_repair_rebuilds_total[1d]) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has repaired itself"
+          description: "Its log names the copy of what it has replaced."
+          runbook_url: "docs/operate/alerts.md#omnipaxosnoderepaired"
+
       - alert: OmniPaxosPeerUnreachable
         expr: omnipaxos_peer_connected == 0
         for: 1m

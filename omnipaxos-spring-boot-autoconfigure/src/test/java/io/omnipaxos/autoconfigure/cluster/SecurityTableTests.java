@@ -155,10 +155,10 @@ class SecurityTableTests {
 		return done;
 	}
 
-	/** Runs the commands of the page, with node 4 instead of node 3. */
+	/** Runs the commands to which the page refers, with node 4 instead of node 3. */
 	private static void makeCertificates() throws Exception {
 		Matcher typed = Pattern.compile("```bash\n(openssl req -x509.*?)```", Pattern.DOTALL)
-			.matcher(Files.readString(PAGE));
+			.matcher(Files.readString(Path.of("../docs/operate/production.md")));
 		assertThat(typed.find()).isTrue();
 		Process shell = new ProcessBuilder("bash", "-ec", typed.group(1).replace("kv-3", "kv-4"))
 			.directory(directory.toFile())
