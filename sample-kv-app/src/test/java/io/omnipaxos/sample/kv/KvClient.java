@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import javax.net.ssl.SSLContext;
+
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +30,7 @@ class KvClient {
 
 	private static final JsonMapper JSON = new JsonMapper();
 
-	private final HttpClient http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
+	private final HttpClient http;
 
 	private final URI base;
 
@@ -44,9 +46,19 @@ class KvClient {
 		this(host, port, REQUEST_TIMEOUT);
 	}
 
+	/** For a process with TLS. */
+	KvClient(String host, int port, SSLContext tls) {
+		this("https://%s:%d/".formatted(host, port), HttpClient.newBuilder().sslContext(tls), REQUEST_TIMEOUT);
+	}
+
 	private KvClient(String host, int port, Duration timeout) {
+		this("http://%s:%d/".formatted(host, port), HttpClient.newBuilder(), timeout);
+	}
+
+	private KvClient(String base, HttpClient.Builder http, Duration timeout) {
+		this.http = http.connectTimeout(Duration.ofSeconds(2)).build();
 		this.timeout = timeout;
-		this.base = URI.create("http://%s:%d/".formatted(host, port));
+		this.base = URI.create(base);
 	}
 
 	Answer put(String key, Object value) throws IOException {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -66,7 +67,13 @@ class KvHistory {
 	 * given. Each key is a separate register.
 	 */
 	List<String> keysNotLinearizable() {
+		Set<Object> read = this.calls.stream()
+			.filter((call) -> !call.write())
+			.map(Call::value)
+			.collect(Collectors.toSet());
+		// A write without an answer that nobody has read may count as never executed.
 		Map<String, List<Operation<Action>>> byKey = this.calls.stream()
+			.filter((call) -> call.answered() || read.contains(call.value()))
 			.collect(Collectors.groupingBy(Call::key, Collectors.mapping(Call::operation, Collectors.toList())));
 		return byKey.keySet()
 			.stream()

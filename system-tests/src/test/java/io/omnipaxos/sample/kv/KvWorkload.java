@@ -181,7 +181,7 @@ class KvWorkload implements AutoCloseable {
 		if (answer != null && answer.isOk()) {
 			this.history.add(Call.write(key, value, start, System.nanoTime(), answer.index()));
 		}
-		else if (answer == null || !answer.text("outcome").equals("not-written")) {
+		else if (answer == null || !answer.body().path("outcome").asString("").equals("not-written")) {
 			this.history.add(Call.write(key, value, start, Operation.NEVER, -1));
 		}
 		else {
