@@ -114,7 +114,7 @@ class ConsoleTests {
 		assertThat(cluster.post(3, "/actuator/omnipaxos", "{}").statusCode()).isEqualTo(400);
 		assertThat(cluster.post(3, "/actuator/omnipaxos/keyValue", "{\"operation\":\"dance\"}").body())
 			.contains("The operation must be 'snapshot', 'trim', 'lead', 'renew', 'reset-time', 'pause', 'resume',"
-					+ " 'forget', 'compare' or 'rebuild'");
+					+ " 'forget', 'compare', 'rebuild' or 'scrub'");
 	}
 
 	@Test
