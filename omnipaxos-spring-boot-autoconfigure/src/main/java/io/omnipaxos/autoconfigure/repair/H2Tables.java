@@ -61,7 +61,8 @@ record H2Tables(DataSource dataSource, NodeTables named) implements Scrub.Neighb
 	public void scrub() {
 		use((jdbc) -> {
 			if (Boolean.FALSE.equals(jdbc.execute((ConnectionCallback<Boolean>) EmbeddedH2::reread))) {
-				throw new StorageDamagedException("The file of H2 has lost its header", null);
+				throw new StorageDamagedException("The file of H2 no longer has the header or a page that was written",
+						null);
 			}
 			tables(jdbc).forEach((table) -> writerOf(table).ifPresent((writer) -> scrub(table, writer, jdbc)));
 			return jdbc;

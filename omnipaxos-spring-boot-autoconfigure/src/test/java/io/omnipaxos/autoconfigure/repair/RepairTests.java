@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
@@ -21,6 +23,7 @@ import io.omnipaxos.node.internal.repair.Scrub;
 import io.omnipaxos.node.internal.repair.SelfRepair;
 import io.omnipaxos.spring.internal.tables.NodeTables;
 import io.omnipaxos.storage.internal.repair.StorageFiles;
+import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +77,36 @@ class RepairTests {
 	}
 
 	@Test
+	void aScrubFindsDamageInATableThatH2KeepsInMemory() {
+		onH2().run((context) -> {
+			context.getBean(OmniPaxosNode.class).log(WORDS).append("the only word").join();
+			Scrub scrub = context.getBean(SelfRepair.class).scrub();
+			assertThat(scrub.request().join().outcome()).isEqualTo(Scrub.Outcome.CLEAN);
+
+			flip("the only word");
+
+			assertThat(scrub.request().join().outcome()).isEqualTo(Scrub.Outcome.DAMAGED);
+		});
+	}
+
+	@Test
+	void scrubsAmidWritesRaiseNoFalseAlarm() {
+		onH2().run((context) -> {
+			ReplicatedLog<String> log = context.getBean(OmniPaxosNode.class).log(WORDS);
+			Scrub scrub = context.getBean(SelfRepair.class).scrub();
+			CompletableFuture<Void> writes = CompletableFuture.runAsync(
+					() -> IntStream.range(0, 300).forEach((i) -> log.append("word " + i).join()), DaemonThread::run);
+
+			do {
+				assertThat(scrub.request().join().text()).isEqualTo("The scrub has found no damage");
+			}
+			while (!writes.isDone());
+
+			writes.join();
+		});
+	}
+
+	@Test
 	void aScrubOfAnIdleNodeFindsThatTheFileIsErased() {
 		assumeFalse(OS.WINDOWS.isCurrentOs(), "The lock of H2 keeps other writers out");
 		onH2().run((context) -> {
@@ -84,7 +117,7 @@ class RepairTests {
 			// A late commit would write a header again.
 			await().untilAsserted(() -> {
 				Files.write(this.directory.resolve("node.mv.db"), new byte[8192], StandardOpenOption.WRITE);
-				assertThat(scrub.request().join().text()).contains("lost its header");
+				assertThat(scrub.request().join().text()).contains("no longer has the header");
 			});
 		});
 	}

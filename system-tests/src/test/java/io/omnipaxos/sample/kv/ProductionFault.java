@@ -20,6 +20,10 @@ enum ProductionFault {
 
 	private static final Duration FULL = Duration.ofSeconds(20);
 
+	boolean flipsABit() {
+		return this == BIT_IN_THE_LOG || this == BIT_IN_A_TABLE;
+	}
+
 	boolean strikesAll() {
 		return this == ALL_DISKS_FULL || this == ROLLING_RESTART;
 	}

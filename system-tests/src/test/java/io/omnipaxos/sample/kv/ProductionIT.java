@@ -39,6 +39,10 @@ class ProductionIT {
 
 	private static final Duration PATIENCE = ProductionFault.PATIENCE;
 
+	private static final String SET_ASIDE = "The damaged storage is now in";
+
+	private static final String REBUILT = "has built its tables again";
+
 	private final long seed = Long.getLong("production.seed", System.currentTimeMillis());
 
 	private final Random random = new Random(this.seed);
@@ -61,7 +65,6 @@ class ProductionIT {
 			}
 			report(cluster, workload);
 			checkWrites(cluster, workload.history());
-			assertThat(cluster.count("The damaged storage is now in")).isPositive();
 			assertThat(cluster.count("is written and checked")).as("backups").isPositive();
 		}
 	}
@@ -123,20 +126,39 @@ class ProductionIT {
 		return round.get(count % round.size());
 	}
 
+	/** A snapshot or H2 may rewrite a flipped bit before a check, but not each time. */
 	private void strike(ProductionFault fault, ProductionCluster cluster, List<ProductionMachine> victims,
 			KvWorkload workload) throws IOException {
 		ProductionMachine victim = victims.get(this.random.nextInt(victims.size()));
+		Random details = new Random(this.random.nextLong());
+		long before = repairsOf(cluster);
+		for (int attempt = 0; attempt < 4; attempt++) {
+			Recovery recovery = recover(fault, cluster, victim, workload, details);
+			if (!fault.flipsABit() || repairsOf(cluster) > before) {
+				this.recoveries.add(recovery);
+				return;
+			}
+		}
+		throw new AssertionError("Nothing has noticed a " + fault);
+	}
+
+	private static long repairsOf(ProductionCluster cluster) {
+		return cluster.count(SET_ASIDE) + cluster.count(REBUILT);
+	}
+
+	private static Recovery recover(ProductionFault fault, ProductionCluster cluster, ProductionMachine victim,
+			KvWorkload workload, Random details) throws IOException {
 		System.out
 			.println("Production: %s, %s on %s".formatted(Instant.now(), fault, fault.strikesAll() ? "all" : victim));
 		long began = System.nanoTime();
-		fault.strike(cluster, victim, new Random(this.random.nextLong()));
+		fault.strike(cluster, victim, details);
 		long ended = System.nanoTime();
 		long healthy = cluster.awaitFullHealth(PATIENCE);
 		workload.awaitWrites(10);
 		Recovery recovery = new Recovery(fault, workload.history().longestGap(began, System.nanoTime()),
 				Duration.ofNanos(healthy - ended));
 		System.out.println("Production: " + recovery);
-		this.recoveries.add(recovery);
+		return recovery;
 	}
 
 	private void report(ProductionCluster cluster, KvWorkload workload) {
@@ -147,9 +169,8 @@ class ProductionIT {
 					all.stream().mapToLong((one) -> one.pause().toMillis()).max().orElse(0) / 1e3,
 					all.stream().mapToLong((one) -> one.untilHealth().toSeconds()).max().orElse(0));
 		}
-		System.out.println("Production: %s storages set aside, %s tables rebuilt, calls %s".formatted(
-				cluster.count("The damaged storage is now in"), cluster.count("has built its tables again"),
-				workload.outcomes()));
+		System.out.println("Production: %s storages set aside, %s tables rebuilt, calls %s"
+			.formatted(cluster.count(SET_ASIDE), cluster.count(REBUILT), workload.outcomes()));
 	}
 
 	/** The last value of each key joins the history, so that no loss stays unread. */

@@ -168,7 +168,6 @@ final class ProductionMachine implements AutoCloseable {
 		try (RandomAccessFile file = new RandomAccessFile(database().toFile(), "rw")) {
 			String all = Files.readString(database(), StandardCharsets.ISO_8859_1);
 			List<MatchResult> copies = text.matcher(all).results().toList();
-			System.out.println("Production: %s copies of %s".formatted(copies.size(), text));
 			for (MatchResult copy : copies) {
 				file.seek(copy.end() - 1L);
 				file.write(all.charAt(copy.end() - 1) ^ (1 << random.nextInt(3)));

@@ -118,18 +118,14 @@ public final class EmbeddedH2 {
 
 	/**
 	 * Lets the next queries read the file, except for the top page of each table.
-	 * @return {@code false} if the file has lost its header, which H2 only reads when it
-	 * opens the file
+	 * @return {@code false} if the file has lost its header, or such a page of the logs
 	 */
 	public static boolean reread(Connection connection) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
 			// Any such statement keeps all sessions from reusing the result of a query.
 			statement.execute("set @omnipaxos = null");
 			H2Store store = H2Store.of(connection);
-			if (store != null) {
-				store.dropCache();
-			}
-			return store == null || store.hasHeader();
+			return store == null || store.reread();
 		}
 		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
 			warn(connection, ex);

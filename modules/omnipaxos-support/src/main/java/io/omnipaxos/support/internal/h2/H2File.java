@@ -100,7 +100,6 @@ public final class H2File {
 		return named ? -1 : latest.version();
 	}
 
-	/** H2 writes its two headers in turns, so this may be asked while it has the file. */
 	boolean hasHeader() throws IOException {
 		return header() != null;
 	}

@@ -111,19 +111,27 @@ final class H2Store {
 		return this.openFile;
 	}
 
-	/** H2 has no other public way to empty its cache of pages. */
-	void dropCache() {
-		if (this.file.getCacheSize() > 0) {
-			this.file.setCacheSize(this.file.getCacheSize());
-		}
-	}
-
-	boolean hasHeader() throws ReflectiveOperationException, SQLException {
+	/**
+	 * Empties the cache of pages, and returns whether the file still has what H2 never
+	 * reads again. No commit may be under way, because its pages are not written yet.
+	 */
+	boolean reread() throws ReflectiveOperationException, SQLException {
+		TopPages pages = new TopPages(this.database);
+		ReentrantLock commits = storeLock();
+		commits.lock();
 		try {
-			return new H2File((FileChannel) this.channel.get(this.file)).hasHeader();
+			this.openFile.endPipeline();
+			// H2 has no other public way to empty the cache.
+			if (this.file.getCacheSize() > 0) {
+				this.file.setCacheSize(this.file.getCacheSize());
+			}
+			return new H2File((FileChannel) this.channel.get(this.file)).hasHeader() && pages.areIntact();
 		}
 		catch (IOException ex) {
 			throw new SQLException("The header of the file can't be read", ex);
+		}
+		finally {
+			commits.unlock();
 		}
 	}
 
