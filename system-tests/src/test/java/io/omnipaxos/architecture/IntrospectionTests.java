@@ -82,6 +82,7 @@ class IntrospectionTests {
 			support.internal.h2.H2Store: wraps the channel of an open database, against power cuts and interrupts
 			support.internal.h2.PrivateMembers: looks up H2's members for the other classes of its package
 			support.internal.h2.RootLocks: keeps H2's maps from changing while they are stored
+			support.internal.h2.TopPages: reads a page from the file that H2 keeps in memory, for a scrub
 			support.internal.text.LogLines: keeps the class of the exception that it copies
 			work.internal.method.BeanMethod: calls durable methods that are not public
 			work.internal.method.Setup: only the serialised form of a method reference names its method
