@@ -213,23 +213,35 @@ final class Builds {
 	 * @throws PositionUnavailableException if that fails, so that they have to stay
 	 */
 	void keepDisputedRows() {
-		if (!this.current.disputed()) {
-			return;
+		if (this.current.disputed()) {
+			keepRows("differ between nodes");
+			change(generation(), (build) -> build.withDispute(false));
 		}
+	}
+
+	/**
+	 * Copies rows that a projection without a position finds, before they are deleted.
+	 * They may have been disputed under its previous name.
+	 * @throws PositionUnavailableException if that fails, so that they have to stay
+	 */
+	void keepInheritedRows() {
+		keepRows("were there before its first start");
+	}
+
+	private void keepRows(String why) {
 		try {
 			List<String> copies = new RowsAside(this.positions.dataSource(), List.of(this.settings.tables())).copy();
 			if (!copies.isEmpty()) {
-				logger.warn("The rows of the projection {} differ between nodes, so those of this node are kept in {}."
-						+ " Drop these tables when you no longer need them", this.settings.name(), copies);
+				logger.warn("The rows of the projection {} {}, so those of this node are kept in {}."
+						+ " Drop these tables when you no longer need them", this.settings.name(), why, copies);
 			}
 		}
 		catch (DataAccessException | TransactionException ex) {
 			logger.warn("The rows of the projection {} can't be copied", this.settings.name(), LogLines.escape(ex));
-			throw refuse("The rows stay, because they differ between nodes, and can't be"
+			throw refuse("The rows stay, because they " + why + ", and can't be"
 					+ " copied to a new table first. The log of this node has the error. Let its user create tables, or"
 					+ " save and delete the rows yourself", null);
 		}
-		change(generation(), (build) -> build.withDispute(false));
 	}
 
 	/**

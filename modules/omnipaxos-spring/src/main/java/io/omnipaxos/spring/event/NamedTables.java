@@ -133,11 +133,13 @@ final class NamedTables implements ComparedProjection {
 		this.builds.change(this.compared, (build) -> {
 			Verdict verdict = Verdict.of(comparison, name(), self, build);
 			List<Difference> differences = comparison.differencesOf(name());
-			// A round without a majority refutes no earlier one.
-			if (this.builds.isRebuilding() || (verdict == Verdict.UNDECIDED && !this.findings.text().isEmpty())) {
+			Findings before = this.findings;
+			// A round without a majority refutes no earlier one, but a node that differs
+			// in it no longer claims to be right.
+			boolean doubted = before.verdict() == Verdict.CONFIRMED && !differences.isEmpty();
+			if (this.builds.isRebuilding() || (verdict == Verdict.UNDECIDED && !before.text().isEmpty() && !doubted)) {
 				return build;
 			}
-			Findings before = this.findings;
 			Findings now = Findings.of(differences, verdict, self, this.nodeNames);
 			this.findings = now;
 			if (!differences.isEmpty()

@@ -308,7 +308,10 @@ final class Projector {
 	}
 
 	private Position startOver(Position found, StateCopy<?> copy, @Nullable String obstacle) {
-		if (this.builds != null) {
+		if (this.builds != null && found.isNew()) {
+			this.builds.keepInheritedRows();
+		}
+		else if (this.builds != null) {
 			this.builds.keepDisputedRows();
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),

@@ -180,6 +180,11 @@ final class TableCluster implements AutoCloseable {
 
 	}
 
+	@Projection(name = "goods", tables = "stock")
+	static class Renamed extends FromSnapshot {
+
+	}
+
 	@Projection(name = "stock", tables = "stock", version = 2)
 	static class Dozens extends Stock {
 

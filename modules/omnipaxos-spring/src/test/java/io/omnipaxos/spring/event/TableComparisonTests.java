@@ -14,6 +14,7 @@ import io.omnipaxos.spring.event.ProjectingApplication.Order;
 import io.omnipaxos.spring.event.TableCluster.Dozens;
 import io.omnipaxos.spring.event.TableCluster.FromSnapshot;
 import io.omnipaxos.spring.event.TableCluster.NextFromSnapshot;
+import io.omnipaxos.spring.event.TableCluster.Renamed;
 import io.omnipaxos.spring.event.TableCluster.Stock;
 import io.omnipaxos.spring.event.TableCluster.Tickets;
 import io.omnipaxos.spring.event.TableCluster.Unnamed;
@@ -182,6 +183,37 @@ class TableComparisonTests {
 			assertThat(cluster.sum(3)).isOne();
 			assertThat(itemsAside(cluster, 3)).containsExactly("book", "lost");
 			assertThat(itemsAside(cluster, 1)).as("rows that all nodes had are not copied").isEmpty();
+		}
+	}
+
+	@Test
+	void aRenamedProjectionKeepsTheRowsThatItFinds() {
+		try (TableCluster cluster = new TableCluster(3, FromSnapshot.class)) {
+			cluster.order("book", "lost");
+			await().ignoreExceptions().untilAsserted(() -> cluster.at(3).orders().snapshot(2, true).join());
+
+			cluster.deploy(3, Renamed.class);
+
+			await().untilAsserted(() -> assertThat(cluster.sum(3)).isOne());
+			assertThat(itemsAside(cluster, 3)).containsExactly("book", "lost");
+		}
+	}
+
+	@Test
+	void aNodeThatDiffersFromItsOnlyPeerNoLongerClaimsTheMajority() {
+		try (TableCluster cluster = new TableCluster(3, Stock.class)) {
+			cluster.order("book");
+			cluster.jdbc(3).update("DELETE FROM stock");
+			cluster.compare();
+			assertThat(cluster.health(1)).contains("the rows of the majority");
+			cluster.deploy(3, Unnamed.class);
+
+			cluster.jdbc(1).update("UPDATE stock SET amount = 7");
+
+			await().ignoreExceptions().untilAsserted(() -> {
+				cluster.tables(1).compare().join();
+				assertThat(cluster.health(1)).contains("Too few nodes");
+			});
 		}
 	}
 

@@ -42,12 +42,17 @@ public record RowsAside(DataSource dataSource, List<String> tables) {
 		try {
 			for (String table : this.tables) {
 				if (TableSchema.hasRows(jdbc, table)) {
-					String copy = nameOf(table, time, copies.size() + 1);
+					int last = copies.size();
+					// What a crash leaves behind must not look like a whole copy.
+					String partial = nameOf(table, "partial_" + time, last + 1);
+					String copy = nameOf(table, time, last + 1);
 					// In H2, other sessions would wait for a long statement that creates
 					// a table.
-					run.accept("CREATE TABLE %s AS SELECT * FROM %s WHERE 1 = 0".formatted(copy, table));
-					copies.add(copy);
-					run.accept("INSERT INTO %s SELECT * FROM %s".formatted(copy, table));
+					run.accept("CREATE TABLE %s AS SELECT * FROM %s WHERE 1 = 0".formatted(partial, table));
+					copies.add(partial);
+					run.accept("INSERT INTO %s SELECT * FROM %s".formatted(partial, table));
+					run.accept("ALTER TABLE %s RENAME TO %s".formatted(partial, copy));
+					copies.set(last, copy);
 				}
 			}
 			return copies;
@@ -59,8 +64,8 @@ public record RowsAside(DataSource dataSource, List<String> tables) {
 	}
 
 	/** The number keeps apart the names that are cut, or have no Latin letters. */
-	private static String nameOf(String table, String time, int number) {
-		String name = "%s%s_%s_%s".formatted(PREFIX, time, number,
+	private static String nameOf(String table, String label, int number) {
+		String name = "%s%s_%s_%s".formatted(PREFIX, label, number,
 				table.toLowerCase(Locale.ROOT).replace('.', '_').replaceAll("[^a-z0-9_]", ""));
 		return name.substring(0, Math.min(name.length(), LONGEST_NAME));
 	}

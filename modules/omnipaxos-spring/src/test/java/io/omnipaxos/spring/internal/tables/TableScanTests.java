@@ -56,6 +56,18 @@ class TableScanTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource
+	void aCopyHasTheRowsOfEachTableThatIsNotEmpty(Server server) {
+		JdbcTemplate jdbc = server.newDatabase();
+		jdbc.update(INSERT, 1, "ab", "c", new byte[] { -1 });
+
+		List<String> copies = new RowsAside(jdbc.getDataSource(), List.of("tally", "item")).copy();
+
+		assertThat(copies).singleElement().asString().matches("omnipaxos_aside_[0-9]{14}_1_item");
+		assertThat(jdbc.queryForList("SELECT name FROM " + copies.get(0), String.class)).containsExactly("ab");
+	}
+
+	@ParameterizedTest
 	@EnumSource(names = { "H2", "POSTGRESQL" })
 	void aTimeHasTheSameDigestInEveryZone(Server server) {
 		Function<String, Map<String, Long>> in = (zone) -> {
