@@ -28,7 +28,7 @@ import static org.awaitility.Awaitility.await;
  * The store runs under load with the settings of {@code docs/operate/production.md}, a
  * supervisor and no operator. Faults strike one at a time, each kind at least once.
  * <p>
- * Run by {@code .ci/run long}. {@code -Dproduction.minutes} lets the faults go on, and
+ * Run by {@code .ci/run long}. {@code -Dproduction.minutes} sets the duration, and
  * {@code -Dproduction.seed} repeats their order.
  */
 @Tag("long")

@@ -131,7 +131,7 @@ public final class NodeTables {
 	 * Begins to rebuild the tables that a majority has outvoted. If they still differ
 	 * afterwards, they are not outvoted again. Blocks its caller, which is one thread.
 	 */
-	@SuppressWarnings("FutureReturnValueIgnored") // Health shows how a rebuild goes on.
+	@SuppressWarnings("FutureReturnValueIgnored") // Health reports the result.
 	public void repair() {
 		for (ComparedProjection projection : this.projections) {
 			if (System.nanoTime() - this.repairAt >= 0 && projection.isRepairable()) {

@@ -113,7 +113,7 @@ final class H2Store {
 
 	/**
 	 * Empties the cache of pages, and returns whether the file still has what H2 never
-	 * reads again. No commit may be under way, because its pages are not written yet.
+	 * reads again. It waits for a running commit, whose pages are not written yet.
 	 */
 	boolean reread() throws ReflectiveOperationException, SQLException {
 		TopPages pages = new TopPages(this.database);
