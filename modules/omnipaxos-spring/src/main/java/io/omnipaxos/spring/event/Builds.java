@@ -220,12 +220,17 @@ final class Builds {
 	}
 
 	/**
-	 * Copies rows that a projection without a position finds, before they are deleted.
-	 * They may have been disputed under its previous name.
+	 * Copies the rows that a start over from this position must not lose. Those that a
+	 * new projection finds may have been disputed under its previous name.
 	 * @throws PositionUnavailableException if that fails, so that they have to stay
 	 */
-	void keepInheritedRows() {
-		keepRows("were there before its first start");
+	void keepRowsAt(Position position) {
+		if (position.isNew()) {
+			keepRows("were there before its first start");
+		}
+		else {
+			keepDisputedRows();
+		}
 	}
 
 	private void keepRows(String why) {

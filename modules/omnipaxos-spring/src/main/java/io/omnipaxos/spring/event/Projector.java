@@ -308,11 +308,8 @@ final class Projector {
 	}
 
 	private Position startOver(Position found, StateCopy<?> copy, @Nullable String obstacle) {
-		if (this.builds != null && found.isNew()) {
-			this.builds.keepInheritedRows();
-		}
-		else if (this.builds != null) {
-			this.builds.keepDisputedRows();
+		if (this.builds != null) {
+			this.builds.keepRowsAt(found);
 		}
 		logger.info("The projection {} starts over at index {}: {}", this.settings.name(), copy.next(),
 				(obstacle != null) ? obstacle : "it is new");

@@ -30,11 +30,8 @@ public final class SelfRepair {
 
 	private final SlowLeader slowLeader;
 
-	private final @Nullable StoragePlace place;
-
-	private final @Nullable StorageRepair repair;
-
-	private final @Nullable Rejoining rejoining;
+	/** Is absent if the storage can't be set aside. */
+	private final @Nullable Replacement replacement;
 
 	/**
 	 * Creates the repair of a node that has not started.
@@ -44,11 +41,10 @@ public final class SelfRepair {
 			Host host) {
 		this.node = node;
 		this.scrub = scrub;
-		this.place = place;
 		this.witnesses = new Witnesses(node, scrub, this::stage);
 		this.slowLeader = new SlowLeader(node);
-		this.repair = (place != null) ? new StorageRepair(node, scrub, this.witnesses, place, host) : null;
-		this.rejoining = (place != null) ? new Rejoining(node, place) : null;
+		this.replacement = (place != null) ? new Replacement(place,
+				new StorageRepair(node, scrub, this.witnesses, place, host), new Rejoining(node, place)) : null;
 		// Its peers may be empty too, and would found a cluster with its vote.
 		if (place != null && !place.copies().isEmpty() && storage.usedLogs().isEmpty()) {
 			node.logs().forEach((log) -> ((DefaultReplicatedLog<?>) log).startWithoutVote());
@@ -81,9 +77,9 @@ public final class SelfRepair {
 	public void look() {
 		this.scrub.look();
 		this.slowLeader.look();
-		if (this.repair != null && this.rejoining != null) {
-			this.rejoining.look();
-			this.repair.look(damage().isPresent());
+		if (this.replacement != null) {
+			this.replacement.rejoining().look();
+			this.replacement.repair().look(damage().isPresent());
 		}
 	}
 
@@ -114,22 +110,27 @@ public final class SelfRepair {
 
 	/** Returns why damage or a lost vote is not cured yet. It continues "because". */
 	public Optional<String> waiting() {
-		if (this.repair == null || this.rejoining == null) {
+		if (this.replacement == null) {
 			return damage().map((damage) -> "only a node with a fixed ID sets a storage aside, and only files or H2");
 		}
-		return Optional.ofNullable(damage().isPresent() ? this.repair.waiting() : this.rejoining.waiting());
+		return Optional.ofNullable(
+				damage().isPresent() ? this.replacement.repair().waiting() : this.replacement.rejoining().waiting());
 	}
 
 	/** Returns the directories with the storages that were set aside. */
 	public List<Path> copies() {
-		return (this.place != null) ? this.place.copies() : List.of();
+		return (this.replacement != null) ? this.replacement.place().copies() : List.of();
 	}
 
 	private Stage stage() {
-		if (this.repair == null || this.rejoining == null) {
+		if (this.replacement == null) {
 			return Stage.NONE;
 		}
-		return this.rejoining.isUnderWay() ? Stage.UNDER_WAY : this.repair.stage();
+		return this.replacement.rejoining().isUnderWay() ? Stage.UNDER_WAY : this.replacement.repair().stage();
+	}
+
+	/** A repair sets the storage aside, and the next process rejoins with a new one. */
+	private record Replacement(StoragePlace place, StorageRepair repair, Rejoining rejoining) {
 	}
 
 	/** The application around a node. */
