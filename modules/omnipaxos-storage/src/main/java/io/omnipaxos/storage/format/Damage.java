@@ -6,8 +6,8 @@ import io.omnipaxos.core.storage.StorageException;
 /** Creates exceptions for damaged data that explain how to recover. */
 public final class Damage {
 
-	private static final String ADVICE = "Treat this node's storage as lost: see docs/log/lost-disk.md, "
-			+ "'When a storage is lost'";
+	private static final String ADVICE = "Unless the node repairs itself, treat its storage as lost: see "
+			+ "docs/log/lost-disk.md, 'When a storage is lost'";
 
 	private Damage() {
 	}

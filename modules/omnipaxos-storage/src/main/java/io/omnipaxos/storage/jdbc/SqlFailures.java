@@ -107,7 +107,8 @@ final class SqlFailures {
 	 */
 	static String reasonOf(SQLException failure) {
 		String message = Passwords.hideIn(failure.getMessage())
-			.replace("Possible solution: use the recovery tool", "Treat the storage as lost");
+			.replace("Possible solution: use the recovery tool",
+					"Unless the node repairs itself, treat its storage as lost");
 		Throwable root = failure;
 		while (root.getCause() != null) {
 			root = root.getCause();
