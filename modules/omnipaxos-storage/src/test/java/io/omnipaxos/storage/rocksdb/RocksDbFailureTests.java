@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.Storage;
+import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
@@ -247,7 +248,7 @@ class RocksDbFailureTests {
 			Files.write(table, bytes);
 		}
 
-		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> {
+		assertThatExceptionOfType(StorageDamagedException.class).isThrownBy(() -> {
 			try (StorageFactory factory = open(node); Storage storage = factory.open("accounts")) {
 				storage.entries(0, 10, 1000);
 			}
