@@ -60,7 +60,7 @@ final class Dump implements LogSink {
 		this.to = index(typed, 4, Long.MAX_VALUE);
 		if (this.to <= this.from) {
 			throw new IllegalArgumentException(
-					"The range ends before its last index, so that has to be greater than " + this.from);
+					"The range is empty. Its end is not included, so it has to be greater than " + this.from);
 		}
 	}
 
@@ -80,7 +80,7 @@ final class Dump implements LogSink {
 		requireLogAmong(this.names);
 	}
 
-	/** Reads only the range, so damage elsewhere is no obstacle. */
+	/** Reads only the range, besides what the storage checks when it is opened. */
 	void of(NodeData data) {
 		requireLogAmong(data.logs());
 		try (Storage storage = data.storage().open(this.log)) {

@@ -176,7 +176,15 @@ public final class StorageTool {
 	}
 
 	private static boolean isBackup(String text) {
-		return !Place.isNamedBy(text) && new File(text).isFile();
+		if (Place.isNamedBy(text)) {
+			return false;
+		}
+		if (!new File(text).isFile()) {
+			throw new IllegalArgumentException(("'%s' is not a storage, and there is no backup file of that name."
+					+ " For a storage, use file:DIRECTORY, rocksdb:DIRECTORY or jdbc:...")
+				.formatted(text));
+		}
+		return true;
 	}
 
 	private void dump(Arguments typed) {

@@ -80,6 +80,11 @@ class DumpTests {
 	}
 
 	@Test
+	void aMistypedBackupIsReportedAsAMissingFile() {
+		this.tool.refuses("there is no backup file of that name", "dump", "missing.backup", "notes");
+	}
+
+	@Test
 	void anOutputThatTakesNothingFailsTheCommand() {
 		PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
 		closed.close();
