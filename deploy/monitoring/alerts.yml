@@ -89,7 +89,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster has missed a scheduled backup"
-          description: "The log of the node whose turn it is says why."
+          description: "The logs and the health of the nodes say why."
           runbook_url: "docs/operate/alerts.md#omnipaxosbackupold"
 
       - alert: OmniPaxosScrubOld

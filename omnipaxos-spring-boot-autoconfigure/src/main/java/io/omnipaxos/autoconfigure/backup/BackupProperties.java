@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.backup;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 record BackupProperties(@Nullable String directory, @DefaultValue("1d") Duration interval,
 		@DefaultValue("7") int keep) {
 
+	/** A single letter is a drive of Windows. */
+	private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]+:");
+
 	BackupProperties {
 		// The name of a backup has its time in seconds.
 		if (interval.toSeconds() < 1 || interval.toDays() > 366) {
@@ -35,6 +39,10 @@ record BackupProperties(@Nullable String directory, @DefaultValue("1d") Duration
 		if (directory != null && directory.startsWith("~")) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.backup.directory", directory,
 					"must not begin with ~, which only a shell replaces. Use ${user.home} instead");
+		}
+		if (directory != null && SCHEME.matcher(directory).lookingAt()) {
+			throw new InvalidConfigurationPropertyValueException("omnipaxos.backup.directory", directory,
+					"must be a path and not a URL, such as /var/backups/kv. Mount a remote store there, or copy the files to it");
 		}
 	}
 

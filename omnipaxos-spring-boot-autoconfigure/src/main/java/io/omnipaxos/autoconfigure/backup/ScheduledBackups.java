@@ -4,17 +4,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.autoconfigure.internal.Lookout;
 import io.omnipaxos.autoconfigure.internal.NodeBackup;
-import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -27,10 +28,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Takes a backup in each interval in which it is this node's turn. */
+/**
+ * Takes a backup in each interval in which it is this node's turn, or in which the voters
+ * before it don't answer that they are ready to.
+ */
 final class ScheduledBackups extends Lookout implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledBackups.class);
+
+	private static final String TOPIC = "backup-ready";
+
+	private static final byte[] READY = { 1 };
+
+	private static final Duration PATIENCE = Duration.ofSeconds(2);
 
 	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
@@ -49,9 +59,12 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 
 	private final Turns turns;
 
+	private final AtomicInteger looksToSkip = new AtomicInteger();
+
 	private volatile @Nullable Instant latest;
 
-	private int looksToSkip;
+	/** The last backup of this process, which counts even if its file was moved away. */
+	private @Nullable Written written;
 
 	/**
 	 * Creates a schedule.
@@ -84,21 +97,22 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 	@Override
 	public void start() {
 		if (isEnabled()) {
+			this.node.exchange()
+				.answer(TOPIC, (from, none) -> CompletableFuture.completedFuture(isReady() ? READY : new byte[0]));
 			super.start();
 		}
 	}
 
 	@Override
 	protected void look() {
-		if (this.directory == null || this.looksToSkip-- > 0) {
+		if (this.directory == null || this.looksToSkip.getAndUpdate((left) -> Math.max(left - 1, 0)) > 0) {
 			return;
 		}
-		this.looksToSkip = 0;
 		try {
 			takeIfDue(this.directory, Instant.now());
 		}
 		catch (IOException | RuntimeException ex) {
-			this.looksToSkip = LOOKS_AFTER_FAILURE;
+			this.looksToSkip.set(LOOKS_AFTER_FAILURE);
 			// The stop of the node ends a backup in progress.
 			logger.atLevel(isRunning() ? Level.ERROR : Level.DEBUG)
 				.log("The scheduled backup to {} has failed, and is tried again: {}", this.directory,
@@ -108,31 +122,41 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 	}
 
 	private void takeIfDue(BackupDirectory backups, Instant now) throws IOException {
+		long history = RunningLogs.historyOf(this.node);
+		List<Instant> times = new ArrayList<>(backups.times(history));
+		if (this.written != null && this.written.history() == history) {
+			times.add(this.written.time());
+		}
 		// A time in the future is from a wrong clock, and must not hide that none is
 		// taken.
-		Instant last = backups.times(RunningLogs.historyOf(this.node))
-			.stream()
-			.filter((time) -> !time.isAfter(now))
-			.max(Comparator.naturalOrder())
-			.orElse(null);
+		Instant last = times.stream().filter((time) -> !time.isAfter(now)).max(Comparator.naturalOrder()).orElse(null);
 		this.latest = last;
 		boolean taken = last != null && this.turns.numberOf(last) == this.turns.numberOf(now);
-		if (!taken && this.health.isUp() && hasTurn(now)) {
+		if (!taken && isReady() && hasTurn(now)) {
 			Path file = backups.add(now, this::write);
+			this.written = new Written(history, now);
 			this.latest = now;
 			logger.info("The scheduled backup {} is written and checked", file);
 		}
 	}
 
+	private boolean isReady() {
+		return this.looksToSkip.get() == 0 && this.health.isUp();
+	}
+
 	private boolean hasTurn(Instant now) {
 		NodeId self = this.node.config().server().pid();
-		Set<NodeId> present = new HashSet<>(Set.of(self));
-		this.node.logs()
-			.stream()
-			.flatMap((log) -> log.status().peers().stream())
-			.filter(PeerStatus::connected)
-			.forEach((peer) -> present.add(peer.pid()));
-		return this.turns.takerAt(now, this.node.configuration().nodes(), present::contains).equals(Optional.of(self));
+		return this.turns
+			.takerAt(now, this.node.configuration().nodes(), (voter) -> voter.equals(self) || isReady(voter))
+			.equals(Optional.of(self));
+	}
+
+	/** Nodes of earlier releases, and those without a directory, do not answer. */
+	private boolean isReady(NodeId peer) {
+		return this.node.exchange()
+			.ask(peer, TOPIC, new byte[0], PATIENCE)
+			.handle((answer, silence) -> Arrays.equals(answer, READY))
+			.join();
 	}
 
 	private long write(BackupTarget target) throws IOException {
@@ -148,6 +172,9 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 	@Override
 	public void close() {
 		this.thread.shutdown();
+	}
+
+	private record Written(long history, Instant time) {
 	}
 
 }

@@ -23,12 +23,12 @@ record Turns(Duration interval) {
 		return time.getEpochSecond() / this.interval.toSeconds();
 	}
 
-	/** Returns the voter whose turn it is, or the next one that is present. */
-	Optional<NodeId> takerAt(Instant time, List<NodeId> voters, Predicate<NodeId> present) {
+	/** Returns the voter whose turn it is, or the next one that is ready. */
+	Optional<NodeId> takerAt(Instant time, List<NodeId> voters, Predicate<NodeId> ready) {
 		List<NodeId> order = new ArrayList<>(voters);
 		order.sort(Comparator.comparingLong(NodeId::value));
 		Collections.rotate(order, -Math.floorMod(numberOf(time), order.size()));
-		return order.stream().filter(present).findFirst();
+		return order.stream().filter(ready).findFirst();
 	}
 
 }

@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,8 +14,11 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ProgressWatch;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.storage.internal.backup.BackupDirectory;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.awaitility.core.ConditionFactory;
@@ -77,8 +82,33 @@ class ScheduledBackupsTests {
 		});
 	}
 
+	@Test
+	void aBackupThatWasMovedAwayStillCounts() {
+		Path files = this.directory.resolve("backups");
+		on("disk").withPropertyValues("omnipaxos.backup.directory=").run((context) -> {
+			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
+			assertThat(node.log(WORDS).append("word")).succeedsWithin(Patience.LIMIT);
+			// It is not started, so only this test looks.
+			try (ScheduledBackups backups = new ScheduledBackups(Executors.newSingleThreadScheduledExecutor(), node,
+					context.getBean(ProgressWatch.class).health(), new BackupDirectory(files, "kv", new NodeId(1), 1),
+					Duration.ofDays(366))) {
+				patiently().until(() -> {
+					backups.look();
+					return backupsWith("word") > 0;
+				});
+				Files.move(files, this.directory.resolve("elsewhere"));
+
+				backups.look();
+
+				assertThat(files).doesNotExist();
+				assertThat(backups.age()).isFinite();
+			}
+		});
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "interval=6, with its unit", "keep=0, at least 1", "directory=~/backups, ${user.home}" })
+	@CsvSource({ "interval=6, with its unit", "keep=0, at least 1", "directory=~/backups, ${user.home}",
+			"directory=file:/var/backups, not a URL", "directory=s3://bucket/kv, not a URL" })
 	void aWrongSettingIsExplained(String setting, String advice) {
 		on("disk").withPropertyValues("omnipaxos.backup." + setting)
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining(advice));

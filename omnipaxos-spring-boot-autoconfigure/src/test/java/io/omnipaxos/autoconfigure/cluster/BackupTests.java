@@ -6,12 +6,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.core.model.Entry;
+import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.storage.internal.backup.BackupDirectory;
 import io.omnipaxos.storage.internal.backup.BackupReader;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
@@ -22,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-/** The endpoint answers a request for a backup with the file. */
+/** The nodes of a cluster take backups on request, and on a schedule. */
 @Tag("full")
 class BackupTests {
 
@@ -50,6 +56,25 @@ class BackupTests {
 			assertThat(refusal.statusCode()).isEqualTo(503);
 			assertThat(refusal.body()).contains("may lack confirmed entries", "local");
 			assertThat(entriesOfBackup(cluster, "\"local\"")).hasSize(2);
+		}
+	}
+
+	@Test
+	void aVoterStandsInForOneThatIsConnectedButCannotTakeItsBackup() throws Exception {
+		Files.createFile(this.directory.resolve("backups-2"));
+		try (TestCluster cluster = new TestCluster(this.directory, "--omnipaxos.backup.interval=1s",
+				"--omnipaxos.backup.directory=" + this.directory.resolve("backups-") + "${omnipaxos.server.pid}")) {
+			cluster.configure(1, 1, 2);
+			cluster.startAll();
+			cluster.append(1, "first");
+			BackupDirectory ofFirst = new BackupDirectory(this.directory.resolve("backups-1"), "kv", new NodeId(1), 1);
+			OmniPaxosNode first = cluster.context(1).getBean(OmniPaxosNode.class);
+			Instant connected = Instant.now();
+
+			// The odd seconds are the turns of node 2.
+			await().atMost(TestCluster.PATIENCE)
+				.untilAsserted(() -> assertThat(ofFirst.times(RunningLogs.historyOf(first)))
+					.anyMatch((time) -> time.isAfter(connected) && time.getEpochSecond() % 2 == 1));
 		}
 	}
 

@@ -43,7 +43,7 @@ final class SparingStream extends OutputStream {
 			// Some file systems in a network report no sizes.
 			if (this.disk.getTotalSpace() > 0 && this.disk.getUsableSpace() - length < reserve) {
 				throw new IOException(
-						("it would leave less than %s MB on its disk. Free some space, keep fewer backups,"
+						("it would leave less than %s MB on its disk. Delete older backups or other files,"
 								+ " or choose another directory")
 							.formatted(reserve >> 20));
 			}
