@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.omnipaxos.autoconfigure.internal.Lookout;
 import io.omnipaxos.autoconfigure.internal.NodeBackup;
@@ -59,9 +58,12 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 
 	private final Turns turns;
 
-	private final AtomicInteger looksToSkip = new AtomicInteger();
-
 	private volatile @Nullable Instant latest;
+
+	/** Each look extends this, so it passes if one hangs, as on a share that is away. */
+	private volatile Instant readyUntil = Instant.MIN;
+
+	private int looksToSkip;
 
 	/** The last backup of this process, which counts even if its file was moved away. */
 	private @Nullable Written written;
@@ -105,14 +107,18 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 
 	@Override
 	protected void look() {
-		if (this.directory == null || this.looksToSkip.getAndUpdate((left) -> Math.max(left - 1, 0)) > 0) {
+		if (this.directory == null || this.looksToSkip-- > 0) {
 			return;
 		}
+		this.looksToSkip = 0;
+		Instant now = Instant.now();
+		this.readyUntil = now.plus(interval().dividedBy(4));
 		try {
-			takeIfDue(this.directory, Instant.now());
+			takeIfDue(this.directory, now);
 		}
 		catch (IOException | RuntimeException ex) {
-			this.looksToSkip.set(LOOKS_AFTER_FAILURE);
+			this.readyUntil = Instant.MIN;
+			this.looksToSkip = LOOKS_AFTER_FAILURE;
 			// The stop of the node ends a backup in progress.
 			logger.atLevel(isRunning() ? Level.ERROR : Level.DEBUG)
 				.log("The scheduled backup to {} has failed, and is tried again: {}", this.directory,
@@ -132,7 +138,7 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 		Instant last = times.stream().filter((time) -> !time.isAfter(now)).max(Comparator.naturalOrder()).orElse(null);
 		this.latest = last;
 		boolean taken = last != null && this.turns.numberOf(last) == this.turns.numberOf(now);
-		if (!taken && isReady() && hasTurn(now)) {
+		if (!taken && this.health.isUp() && hasTurn(now)) {
 			Path file = backups.add(now, this::write);
 			this.written = new Written(history, now);
 			this.latest = now;
@@ -140,8 +146,9 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 		}
 	}
 
-	private boolean isReady() {
-		return this.looksToSkip.get() == 0 && this.health.isUp();
+	/** Returns whether the other voters can leave this node its turns. */
+	boolean isReady() {
+		return Instant.now().isBefore(this.readyUntil) && this.health.isUp();
 	}
 
 	private boolean hasTurn(Instant now) {

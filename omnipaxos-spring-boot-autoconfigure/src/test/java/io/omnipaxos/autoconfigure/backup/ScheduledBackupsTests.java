@@ -86,12 +86,8 @@ class ScheduledBackupsTests {
 	void aBackupThatWasMovedAwayStillCounts() {
 		Path files = this.directory.resolve("backups");
 		on("disk").withPropertyValues("omnipaxos.backup.directory=").run((context) -> {
-			OmniPaxosNode node = context.getBean(OmniPaxosNode.class);
-			assertThat(node.log(WORDS).append("word")).succeedsWithin(Patience.LIMIT);
-			// It is not started, so only this test looks.
-			try (ScheduledBackups backups = new ScheduledBackups(Executors.newSingleThreadScheduledExecutor(), node,
-					context.getBean(ProgressWatch.class).health(), new BackupDirectory(files, "kv", new NodeId(1), 1),
-					Duration.ofDays(366))) {
+			assertThat(context.getBean(OmniPaxosNode.class).log(WORDS).append("word")).succeedsWithin(Patience.LIMIT);
+			try (ScheduledBackups backups = unstarted(context, Duration.ofDays(366))) {
 				patiently().until(() -> {
 					backups.look();
 					return backupsWith("word") > 0;
@@ -102,6 +98,20 @@ class ScheduledBackupsTests {
 
 				assertThat(files).doesNotExist();
 				assertThat(backups.age()).isFinite();
+			}
+		});
+	}
+
+	@Test
+	void aNodeWhoseLooksHaveStoppedGivesUpItsTurns() {
+		on("disk").withPropertyValues("omnipaxos.backup.directory=").run((context) -> {
+			try (ScheduledBackups backups = unstarted(context, Duration.ofSeconds(2))) {
+				patiently().until(() -> {
+					backups.look();
+					return backups.isReady();
+				});
+
+				patiently().until(() -> !backups.isReady());
 			}
 		});
 	}
@@ -117,6 +127,13 @@ class ScheduledBackupsTests {
 	private ApplicationContextRunner on(String disk) {
 		return this.application.withPropertyValues("omnipaxos.storage.file.path=" + this.directory.resolve(disk),
 				"omnipaxos.backup.directory=" + this.directory.resolve("backups"));
+	}
+
+	/** Returns a schedule that only looks when a test tells it to. */
+	private ScheduledBackups unstarted(ApplicationContext context, Duration interval) {
+		return new ScheduledBackups(Executors.newSingleThreadScheduledExecutor(), context.getBean(OmniPaxosNode.class),
+				context.getBean(ProgressWatch.class).health(),
+				new BackupDirectory(this.directory.resolve("backups"), "kv", new NodeId(1), 1), interval);
 	}
 
 	private void writeAndAwaitBackup(ApplicationContext context, String word) {
