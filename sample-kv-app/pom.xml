@@ -12,6 +12,7 @@
 	<description>The key-value store of the tutorial.</description>
 
 	<properties>
+		<lint.deprecation>deprecation</lint.deprecation>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 	</properties>
 

@@ -10,7 +10,12 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises requests from this machine. Host names are not resolved. */
+/**
+ * Recognises requests from this machine. Host names are not resolved.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class Loopback {
 
 	private static final Pattern IPV4 = Pattern.compile("127(\\.[0-9]{1,3}){3}");

@@ -8,7 +8,9 @@ import java.time.Duration;
  *
  * @param first first pause
  * @param longest longest pause
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record Backoff(Duration first, Duration longest) {
 
 	/** Returns the pause that follows another one. */

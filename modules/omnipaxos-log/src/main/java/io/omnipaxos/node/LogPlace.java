@@ -10,6 +10,9 @@ package io.omnipaxos.node;
  * empty text if this node no longer has it, or there is none
  * @param complete whether this node can still pass all later entries to a
  * {@linkplain ReplicatedLog#follow listener} one by one
+ * @deprecated only for the modules of this library. To resume after a restart, store the
+ * text of {@link ReplicatedLog#position(long)}
  */
+@Deprecated(since = "0.1.0")
 public record LogPlace(String log, String entry, boolean complete) {
 }

@@ -115,10 +115,12 @@ public interface ReplicatedLog<T> {
 	LogIndexes indexes();
 
 	/**
-	 * Identifies a position in this log, and the log that it belongs to. For consumers
-	 * that store their position outside of the cluster.
+	 * Identifies a position in this log, and the log that it belongs to.
 	 * @param index index of the next entry, at most the decided index
+	 * @deprecated only for the modules of this library. To resume after a restart, store
+	 * the text of {@link #position(long)}, and pass it to {@link #watch(String, Watcher)}
 	 */
+	@Deprecated(since = "0.1.0")
 	default LogPlace place(long index) {
 		return new LogPlace("", "", index >= indexes().compacted());
 	}
@@ -249,7 +251,10 @@ public interface ReplicatedLog<T> {
 	 * Combines entries like a snapshot does, without changing the log.
 	 * @param entries consecutive entries of the log
 	 * @return the result of the log's snapshotter, or nothing if it has none
+	 * @deprecated only for the modules of this library. Call your {@link Snapshotter}
+	 * instead
 	 */
+	@Deprecated(since = "0.1.0")
 	default Optional<Object> fold(List<T> entries) {
 		return Optional.empty();
 	}

@@ -11,7 +11,10 @@ import io.omnipaxos.core.model.NodeId;
  * Prevents repeated messages from filling the log file: the same text is logged once a
  * minute for each peer. The number of different ones is limited to {@value #MOST},
  * because the text may come from the peer. Thread-safe.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public final class Repetitions {
 
 	private static final int MOST = 8;

@@ -239,13 +239,17 @@ public interface Replicated<S> {
 
 	/**
 	 * Identifies a position among the events of some classes, and the history that it
-	 * belongs to. For consumers that store their position outside of the cluster.
+	 * belongs to.
 	 * @param types as for {@link #followEvents(Set, long, EventsListener, FollowOptions)}
 	 * @param index index of the next command
 	 * @return future of the position, once this node has applied all commands before it.
 	 * Its {@linkplain LogPlace#entry() entry} is the {@linkplain Event#key() key} of the
 	 * last event before it, or an empty text if there was none
+	 * @deprecated only for the modules of this library. To resume after a restart, store
+	 * the text of {@link #eventPosition(Class, long)}, and pass it to
+	 * {@link #watchEvents(Class, String, Watcher)}
 	 */
+	@Deprecated(since = "0.1.0")
 	default CompletableFuture<LogPlace> place(Set<? extends Class<?>> types, long index) {
 		throw new UnsupportedOperationException("This state can't publish events");
 	}

@@ -12,7 +12,12 @@ import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
-/** The data of a node in a directory of files. Only for the modules of this library. */
+/**
+ * The data of a node in a directory of files.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class FileNodeData implements NodeData {
 
 	private final FileStorageFactory factory;

@@ -3,7 +3,12 @@ package io.omnipaxos.storage.format;
 import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
 
-/** Creates exceptions for damaged data that explain how to recover. */
+/**
+ * Creates exceptions for damaged data that explain how to recover.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class Damage {
 
 	private static final String ADVICE = "Unless the node repairs itself, treat its storage as lost: see "

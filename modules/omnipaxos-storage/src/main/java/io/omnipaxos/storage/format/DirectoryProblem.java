@@ -7,7 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Explains why a directory can't be used. */
+/**
+ * Explains why a directory can't be used.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class DirectoryProblem {
 
 	private DirectoryProblem() {

@@ -8,7 +8,12 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Free space on the disk of a log. For the log's thread. */
+/**
+ * Free space on the disk of a log. For the log's thread.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class DiskSpace {
 
 	private static final Logger logger = LoggerFactory.getLogger(DiskSpace.class);

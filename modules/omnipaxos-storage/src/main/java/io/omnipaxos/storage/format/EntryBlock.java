@@ -10,7 +10,10 @@ import io.omnipaxos.core.model.NodeId;
 
 /**
  * Consecutive entries that are stored together, so that a batch needs only one row.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public final class EntryBlock {
 
 	private static final String WHAT = "block of entries";

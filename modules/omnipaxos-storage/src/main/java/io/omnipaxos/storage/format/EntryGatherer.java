@@ -7,7 +7,10 @@ import io.omnipaxos.core.model.Entry;
 
 /**
  * Collects the entries of a read: consecutive entries of a range, up to a size limit.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public final class EntryGatherer {
 
 	private final List<Entry> entries = new ArrayList<>();

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Detects that a file was deleted or replaced which this process still uses. Operating
  * systems allow that. Data written to such a file are lost when the process ends, and a
  * lock of it no longer excludes other processes. For one thread.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public final class FilePresence {
 
 	/** Time for which a deleted file may remain undetected. */

@@ -5,7 +5,9 @@ package io.omnipaxos.storage.format;
  *
  * @param header state of the log without those writes
  * @param generation generation of the journal, or {@link #NO_JOURNAL}
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record JournaledHeader(LogHeader header, long generation) {
 
 	/**

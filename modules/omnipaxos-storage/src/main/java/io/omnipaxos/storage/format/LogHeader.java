@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param state state of the protocol
  * @param snapshotNumber number of the installed snapshot; a staged one has the next
  * number
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record LogHeader(StoredState state, long snapshotNumber) {
 
 	/** Header of a new log. */

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * All data of a node in one storage, opened with the identity of the node that wrote
  * them. Used by the tool that moves them.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public interface NodeData extends AutoCloseable {
 
 	/** Returns the owner of the data. */

@@ -17,7 +17,9 @@ import org.slf4j.LoggerFactory;
  * @param cluster name of the cluster
  * @param node the node
  * @param storageId random identity, created when the data were first used
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record NodeIdentity(String cluster, NodeId node, String storageId) {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeIdentity.class);

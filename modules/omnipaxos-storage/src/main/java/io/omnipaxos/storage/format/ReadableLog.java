@@ -14,7 +14,10 @@ import io.omnipaxos.core.storage.StoredState;
  * damaged.
  * <p>
  * Written by one thread, read by any.
+ *
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public final class ReadableLog {
 
 	private final String name;

@@ -10,7 +10,9 @@ import io.omnipaxos.core.model.Payload;
  *
  * @param offset offset of the first byte in the snapshot
  * @param data the bytes
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record SnapshotChunk(long offset, Payload data) {
 
 	private static final int MAX_BYTES = 256 * 1024;

@@ -4,7 +4,12 @@ import java.util.Arrays;
 
 import io.omnipaxos.core.model.Payload;
 
-/** Combines the chunks of a snapshot into the piece that a read has requested. */
+/**
+ * Combines the chunks of a snapshot into the piece that a read has requested.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class SnapshotPiece {
 
 	private final byte[] bytes;

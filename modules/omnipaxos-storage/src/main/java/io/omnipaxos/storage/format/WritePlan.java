@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots changes of snapshots, in order
  * @param after header after the batch
  * @param staged snapshot that is staged after the batch
+ * @deprecated only for the modules of this library
  */
+@Deprecated(since = "0.1.0")
 public record WritePlan(long dropBefore, long cutAt, long from, List<Entry> entries, List<SnapshotChange> snapshots,
 		LogHeader after, @Nullable StoredSnapshot staged) {
 

@@ -1,6 +1,6 @@
 /**
  * Binary formats that all storages share. The classes are only public so that the
- * storages can use them. They are not part of the API, and may change.
+ * storages can use them. Applications need none of them.
  */
 @NullMarked
 package io.omnipaxos.storage.format;

@@ -26,7 +26,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data of a node in a database. Only for the modules of this library. */
+/**
+ * The data of a node in a database.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class JdbcNodeData implements NodeData {
 
 	/** The tables of a node. */

@@ -17,7 +17,12 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** The data of a node in a RocksDB directory. Only for the modules of this library. */
+/**
+ * The data of a node in a RocksDB directory.
+ *
+ * @deprecated only for the modules of this library
+ */
+@Deprecated(since = "0.1.0")
 public final class RocksDbNodeData implements NodeData {
 
 	private final RocksDbStorageFactory factory;
