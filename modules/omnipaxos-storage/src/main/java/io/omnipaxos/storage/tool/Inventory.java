@@ -64,11 +64,16 @@ final class Inventory implements LogSink {
 	@Override
 	public void end() {
 		LogStart log = this.logs.get(this.logs.size() - 1);
-		this.lines.add("Log %s: entries %s to %s%s".formatted(log.name(), log.index(), this.next,
+		this.lines.add("Log %s: %s%s".formatted(log.name(), range(log.index(), this.next),
 				(log.snapshot() != null) ? ", and a snapshot of those before" : ""));
 		if (log.name().equals(WorkflowTable.LOG) && !this.rows.isEmpty()) {
 			this.lines.add(this.rows.describe());
 		}
+	}
+
+	/** Describes the entries from an index to another, which is excluded. */
+	static String range(long from, long to) {
+		return "%s %s from index %s".formatted(to - from, (to - from == 1) ? "entry" : "entries", from);
 	}
 
 	/** Returns whether workflows may have left the heap, and only have their rows. */

@@ -358,8 +358,8 @@ public final class StorageTool {
 
 	private void show(String name, Storage log, boolean checked) {
 		StoredState state = log.load();
-		this.out.printf("Log %s: entries %s to %s, decided up to %s%s, %s, ballot %s%n", name, state.compactedIndex(),
-				state.acceptedIndex(), state.decidedIndex(),
+		this.out.printf("Log %s: %s, decided below index %s%s, %s, ballot %s%n", name,
+				Inventory.range(state.compactedIndex(), state.acceptedIndex()), state.decidedIndex(),
 				(state.snapshot() != null)
 						? ", a snapshot of those before with %s bytes".formatted(state.snapshot().size()) : "",
 				configuration(state), state.acceptedRound());

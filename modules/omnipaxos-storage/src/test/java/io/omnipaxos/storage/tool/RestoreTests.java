@@ -347,7 +347,7 @@ class RestoreTests {
 		this.tool.refuses("were trimmed", "restore", backup, this.restored.place(1), "--memory");
 		this.tool.succeeds("restore", backup, this.restored.place(1));
 
-		assertThat(this.tool.output()).contains("Log orders: entries 2 to 3", "No other node can be added");
+		assertThat(this.tool.output()).contains("Log orders: 1 entry from index 2", "No other node can be added");
 		this.restored.start(1).append(1, ORDERS, "d");
 		assertThat(this.restored.read(1, ORDERS)).isEqualTo("cd");
 	}
@@ -363,7 +363,8 @@ class RestoreTests {
 		String empty = this.restored.place(1);
 
 		this.tool.succeeds("check", backup);
-		assertThat(this.tool.output()).contains("is a complete backup of cluster shop", "Log orders: entries 0 to 1");
+		assertThat(this.tool.output()).contains("is a complete backup of cluster shop",
+				"Log orders: 1 entry from index 0");
 		this.tool.refuses("is incomplete", "check", cut);
 		this.tool.refuses("is incomplete", "restore", cut, empty);
 		this.tool.refuses("There is no file", "restore", backup + "s", empty);

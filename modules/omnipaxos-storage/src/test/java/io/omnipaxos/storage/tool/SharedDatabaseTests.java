@@ -210,7 +210,7 @@ class SharedDatabaseTests {
 
 		assertThat(ordersInTheDatabase()).isEqualTo("ab");
 		succeeds("show", database(), "--cluster=staging");
-		assertThat(this.tool.output()).contains("Log orders: entries 0 to 4");
+		assertThat(this.tool.output()).contains("Log orders: 4 entries from index 0");
 	}
 
 	@Test

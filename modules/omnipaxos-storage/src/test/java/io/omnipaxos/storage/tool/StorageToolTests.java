@@ -33,8 +33,8 @@ class StorageToolTests {
 	void showsAndChecksWhatIsThere() {
 		String place = "file:" + TypedTool.twoLogs(this.directory);
 		this.tool.succeeds("show", place);
-		assertThat(this.tool.output()).contains("Cluster bank, node n2", "Log accounts: entries 0 to 7",
-				"Log orders: entries 0 to 7", "never used, ballot (c0, 0, p0, n0)");
+		assertThat(this.tool.output()).contains("Cluster bank, node n2", "Log accounts: 7 entries from index 0",
+				"Log orders: 7 entries from index 0", "never used, ballot (c0, 0, p0, n0)");
 		this.tool.succeeds("check", place);
 		assertThat(this.tool.output()).contains("Log accounts: all of its");
 	}
