@@ -89,7 +89,7 @@ spec:
               containerPort: 8080
           env:
             # This halves the processor time of commands in a new pod, but slows code that computes much: see
-            # docs/reference/performance.md.
+            # docs/deploy/faster-start.md.
             # - name: JAVA_TOOL_OPTIONS
             #   value: "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
             - name: OMNIPAXOS_CLUSTER_DISCOVERY

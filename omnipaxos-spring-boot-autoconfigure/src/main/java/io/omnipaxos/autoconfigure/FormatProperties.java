@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * Configuration properties for the formats that a cluster writes.
  *
- * @param formatLevel Format level that the cluster should have. In this release, every
- * cluster rises to level 8 automatically, and 7 only logs a warning.
+ * @param formatLevel Format level that the cluster should have. Every cluster rises to
+ * level 8 automatically, and 7 only logs a warning.
  */
 @ConfigurationProperties("omnipaxos.cluster")
 record FormatProperties(@Nullable Integer formatLevel) {

@@ -66,9 +66,9 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	}
 
 	/**
-	 * Asks for a format level, which decides what the cluster may write. In this release,
-	 * every cluster rises to level 8 automatically, which release 0.0.8 can read. Call it
-	 * before the start.
+	 * Asks for a format level, which decides what the cluster may write. Every cluster
+	 * rises to level 8 automatically, which release 0.0.8 can read. Call it before the
+	 * start.
 	 * @param level 8, or 7, which only logs a warning
 	 * @throws IllegalArgumentException if this release does not have that level
 	 */

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster gets other nodes, as described in docs/log/members.md: its configuration is
- * ended, and its logs continue in the next.
+ * A cluster gets other nodes, as described in docs/inside/ending-a-configuration.md: its
+ * configuration is ended, and its logs continue in the next.
  */
 @Tag("long")
 class NextConfigurationTests {

@@ -15,7 +15,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * A log continues with other nodes, and keeps all decided entries, whatever storages they
- * have or have lost. See docs/log/members.md, "Replacing a node".
+ * have or have lost. See docs/inside/ending-a-configuration.md.
  */
 @Tag("long")
 class NextConfigurationIT {

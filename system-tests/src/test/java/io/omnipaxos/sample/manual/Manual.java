@@ -23,8 +23,7 @@ final class Manual {
 	/** The directory of the whole project. */
 	static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
-	/** The last section of its page, which counts as a separate page. */
-	static final String SAMPLE = "docs/start/key-value.md#try-the-sample";
+	static final String SAMPLE = "docs/start/sample.md";
 
 	private static final Pattern BLOCK_OR_SENTENCE = Pattern
 		.compile("(?ms)^( *)```(\\w*)\n(.*?)^ *```|`((?:\\./run-cluster|mvn |curl [^`]*http|java [^`]*-jar "
@@ -39,7 +38,7 @@ final class Manual {
 	static List<String> pages() {
 		try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
 			return Stream
-				.concat(Stream.of("README.md", SAMPLE),
+				.concat(Stream.of("README.md"),
 						docs.sorted()
 							.map((page) -> ROOT.relativize(page).toString().replace(File.separatorChar, '/'))
 							.filter((page) -> page.endsWith(".md")))
@@ -53,7 +52,7 @@ final class Manual {
 	/** Returns the commands of a page in their order, without duplicates. */
 	static List<Command> commands(String page) {
 		List<Command> commands = new ArrayList<>();
-		BLOCK_OR_SENTENCE.matcher(text(page))
+		BLOCK_OR_SENTENCE.matcher(read(ROOT.resolve(page)))
 			.results()
 			.flatMap(Manual::commands)
 			.filter((command) -> commands.stream().noneMatch((known) -> known.text().equals(command.text())))
@@ -81,11 +80,6 @@ final class Manual {
 		return read(ROOT.resolve("system-tests/src/test/resources/untyped-commands.txt")).lines()
 			.filter((line) -> !line.isBlank() && !line.startsWith("#"))
 			.toList();
-	}
-
-	private static String text(String page) {
-		String[] parts = read(ROOT.resolve(page.replaceFirst("#.*", ""))).split("\n## Try the sample\n");
-		return parts[page.equals(SAMPLE) ? 1 : 0];
 	}
 
 	private static Stream<Command> commands(MatchResult found) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.Map;
 
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +45,9 @@ class OperatorIT {
 
 	@Test
 	void membersChangeAsThePageSays() throws IOException {
-		List<Command> commands = Manual.typed(Reader.OPERATOR, "docs/log/members.md");
+		List<Command> commands = Stream.of("docs/log/members.md", "docs/inside/ending-a-configuration.md")
+			.flatMap((page) -> Manual.typed(Reader.OPERATOR, page).stream())
+			.toList();
 		assertThat(commands).hasSize(4);
 		String start = commands.get(0).text();
 		for (int pid = 1; pid <= MOST_NODES; pid++) {
@@ -61,7 +64,7 @@ class OperatorIT {
 
 	@Test
 	void aNodeStartsWithAnArchiveOfClassesAsThePageSays() throws IOException {
-		for (Command command : Manual.typed(Reader.OPERATOR, "docs/reference/performance.md")) {
+		for (Command command : Manual.typed(Reader.OPERATOR, "docs/deploy/faster-start.md")) {
 			try (Terminal terminal = host(1)) {
 				terminal.type(command.text());
 			}

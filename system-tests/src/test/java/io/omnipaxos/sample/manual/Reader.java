@@ -23,11 +23,11 @@ enum Reader {
 
 	/** Has the project before the first build: {@link FreshCloneIT}. */
 	DEVELOPER(
-			"(?!docs/start/(tutorial|key-value|without-spring|own-network)\\.md|docs/log/(compaction|testing|sql|import|watch|retention))",
+			"(?!docs/start/(tutorial|key-value|sample|without-spring|own-network)\\.md|docs/log/(compaction|testing|sql|import|watch|retention))",
 			"mvn |\\./run-cluster|java .*sample-kv-app/target"),
 
 	/** Runs an application on separate hosts: {@link OperatorIT}. */
-	OPERATOR("docs/(reference/performance|log/(members|storages)|operate/actuator)\\.md",
+	OPERATOR("docs/(deploy/faster-start|log/(members|storages)|inside/ending-a-configuration|operate/actuator)\\.md",
 			"java .*[ /]app\\.jar|curl .*http://kv-1:8080/"),
 
 	/** Follows the advice of a node's health, on its host: {@link OperatorIT}. */
