@@ -80,6 +80,30 @@ class KeptHistoryTests {
 	}
 
 	@Test
+	void aJobThatExitsWithItsRunnerLeavesOnlyTheRetainedEntries() {
+		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
+		run((log) -> log.append("a").join(), "spring.main.lazy-initialization=true").close();
+		run((log) -> assertThat(log.indexes().compacted()).isEqualTo(251)).close();
+	}
+
+	@Test
+	void aProcessThatEndsEarlyWithoutAnAppendKeepsTheHistory() {
+		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
+		run(ReplicatedLog::name, "spring.main.lazy-initialization=true").close();
+		run((log) -> assertThat(log.indexes().compacted()).isZero()).close();
+	}
+
+	@Test
+	void aSnapshotThatIsAskedForDoesNotWaitForTheEndOfTheStart() {
+		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
+		run((log) -> {
+			log.readBarrier().join();
+			log.snapshot(true).join();
+			assertThat(log.indexes().compacted()).isEqualTo(250);
+		}).close();
+	}
+
+	@Test
 	void aLazyStoreGetsTimeAndAWarning() {
 		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
 		try (ConfigurableApplicationContext context = run(ReplicatedLog::name,

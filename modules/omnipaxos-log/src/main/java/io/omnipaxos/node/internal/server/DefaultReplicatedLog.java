@@ -137,6 +137,10 @@ public final class DefaultReplicatedLog<T>
 		return expiry().filter((guard) -> guard.holds(indexes(), status().full())).isPresent();
 	}
 
+	boolean isExpiryOverdue() {
+		return expiry().filter((guard) -> guard.isOverdue(indexes())).isPresent();
+	}
+
 	/** Returns the retention of the log, if it has one. */
 	public @Nullable Retention retention() {
 		return this.life.retention;
@@ -476,12 +480,19 @@ public final class DefaultReplicatedLog<T>
 
 	@Override
 	public CompletableFuture<Void> snapshot(long index, boolean localOnly) {
-		return ask((running) -> running.compactions().snapshot(index, localOnly));
+		return compact(index, localOnly);
 	}
 
 	@Override
 	public CompletableFuture<Void> snapshot(boolean localOnly) {
-		return ask((running) -> running.compactions().snapshot(null, localOnly));
+		return compact(null, localOnly);
+	}
+
+	private CompletableFuture<Void> compact(@Nullable Long index, boolean localOnly) {
+		return ask((running) -> {
+			expiry().ifPresent(ExpiryGuard::endWait);
+			return running.compactions().snapshot(index, localOnly);
+		});
 	}
 
 	/** Returns what refuses requests to this log. */

@@ -59,7 +59,22 @@ final class ExpiryGuard {
 	 */
 	void starting(ReplicaView view) {
 		Duration moment = (view.indexes().accepted() > this.retention.entries()) ? view.tolerance() : Duration.ZERO;
-		this.deadlineNanos = System.nanoTime() + (this.awaitsApplication ? LONGEST_START : moment).toNanos();
+		if (this.deadlineNanos == null) {
+			this.deadlineNanos = System.nanoTime() + (this.awaitsApplication ? LONGEST_START : moment).toNanos();
+		}
+	}
+
+	/** Waits no longer for a listener, because a compaction was asked for. */
+	void endWait() {
+		this.deadlineNanos = System.nanoTime();
+	}
+
+	/**
+	 * Returns whether the process should let entries expire before it stops. Otherwise, a
+	 * log would grow without end if each of its writers exits during the wait.
+	 */
+	boolean isOverdue(LogIndexes indexes) {
+		return this.ownEntries.sum() > 0 && mayHaveBeenHeld(indexes) && this.subscriptions.keepingHistory() == null;
 	}
 
 	void appending(int entries) {
