@@ -20,7 +20,6 @@ public final class WatchOrders {
 
 	private static final long HUGE_SNAPSHOT = 1L << 40;
 
-	/** Other watches don't wait so long on their threads. */
 	private static final long SLOW_READ_MILLIS = 150;
 
 	private final WatchPool pool = new WatchPool("log");
@@ -84,6 +83,7 @@ public final class WatchOrders {
 		/** It never asks for another turn, so it depends on each wake. */
 		private boolean turn() {
 			alone(this.turns, "Two turns of a watch overlap", this::step);
+			WatchOrders.this.reads.turnEnded(this.carrier);
 			return false;
 		}
 

@@ -30,11 +30,11 @@ enum Race {
 						synchronized (this) { this.waiting.forEach(Carrier::wake); }
 						synchronized (this) { this.used -= bytes; }"""),
 
-	/** Wakes the waiting watches before it frees the storage. */
+	/** Wakes the next watch before it frees the storage. */
 	WATCH_READS(Scenario.WATCHES, "WatchReads", "A watch is not woken", "synchronized void release() {", """
 			void release() {
-				synchronized (this) { this.waiting.forEach(Carrier::wake); this.waiting.clear(); }
-				synchronized (this) { this.taken = false; notifyAll(); }
+				synchronized (this) { this.taken = false; callNext(); this.taken = true; }
+				synchronized (this) { this.taken = false; }
 			}
 			void replaced() {"""),
 

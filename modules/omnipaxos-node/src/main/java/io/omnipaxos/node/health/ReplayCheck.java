@@ -131,7 +131,7 @@ final class ReplayCheck {
 			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
 				return HealthCode.STATE_FAILED
 					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
-					.and("A new subscription replaces a failed one if both have the same FollowOptions.named()")
+					.and("After a failure, follow again from that index under the same name, or close the subscription")
 					.and(EXEMPTION);
 			}
 		}

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -40,8 +40,6 @@ class StateListenerTests {
 	private final NodeHealth health = new NodeHealth(this.node);
 
 	private final CompletableFuture<Boolean> repaired = new CompletableFuture<>();
-
-	private final CompletableFuture<Subscription> successor = new CompletableFuture<>();
 
 	@BeforeEach
 	void restart() {
@@ -88,15 +86,10 @@ class StateListenerTests {
 		awaitHealth(HealthCode.STATE_FAILED);
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "0, false", "1, false", "1, true" })
-	void aStoreThatFollowsAgainIsUpOnceItHasCaughtUpAndStaysTheState(long from, boolean closes) {
+	@Test
+	void aStoreThatFollowsAgainIsUpOnceItHasCaughtUpAndStaysTheState() {
 		Subscription failed = failedStore(FollowOptions.DEFAULT);
-		if (closes) {
-			failed.close();
-		}
-		this.log.follow(from, this::applyOnceRepaired,
-				closes ? FollowOptions.DEFAULT.asState() : FollowOptions.DEFAULT);
+		Subscription next = this.log.follow(failed.position(), this::applyOnceRepaired);
 		awaitHealth(HealthCode.CATCHING_UP);
 		this.repaired.complete(true);
 		awaitHealth(null);
@@ -104,58 +97,57 @@ class StateListenerTests {
 
 		this.log.append("fatal").join();
 		awaitHealth(HealthCode.STATE_FAILED);
-	}
-
-	@Test
-	void aFailureCountsAgainOnceItsSupposedSuccessorIsClosed() {
-		failedStore(FollowOptions.DEFAULT);
-		this.repaired.complete(true);
-		try (Subscription export = this.log.follow(0, this::applyOnceRepaired)) {
-			export.reached(2).join();
-		}
-		awaitHealth(HealthCode.STATE_FAILED);
-	}
-
-	@Test
-	void aFailureAlsoCountsAgainIfThatSuccessorCameBeforeItsEnd() {
-		this.repaired.complete(true);
-		Subscription store = this.log.follow(0, this::followAgainAndFail);
-		store.read(() -> 1).join();
-		this.health.includeNewListeners();
-		this.log.append("new").join();
-		assertThat(store.ended()).failsWithin(Patience.LIMIT);
-		awaitHealth(null);
-
-		this.successor.join().close();
-		awaitHealth(HealthCode.STATE_FAILED);
-	}
-
-	@Test
-	void aNamedStoreIsOnlyReplacedByItsName() {
-		failedStore(FollowOptions.DEFAULT.named("store"));
-		this.repaired.complete(true);
-		this.log.follow(1, this::applyOnceRepaired).reached(2).join();
-		awaitHealth(HealthCode.STATE_FAILED);
-
-		this.log.follow(2, failingAt("fatal"), FollowOptions.DEFAULT.named("store"));
+		awaitFailure(next);
+		this.log.follow(next.position(), this::apply);
 		awaitHealth(null);
 	}
 
 	@Test
-	void theLambdaOfAClientDoesNotReplaceAStoreOfTheSameClass() {
-		failedStore(FollowOptions.DEFAULT);
-		StringBuilder client = new StringBuilder();
-		this.log.follow(0, client::append).reached(2).join();
+	void aFailureCountsAgainOnceItsSuccessorIsClosed() {
+		Subscription failed = failedStore(FollowOptions.DEFAULT);
+		Subscription next = this.log.follow(failed.position(), failingAt("fatal"));
+		awaitHealth(null);
+		next.close();
 		awaitHealth(HealthCode.STATE_FAILED);
 	}
 
 	@Test
 	void aStoreMayFollowAgainJustBeforeItsListenerThrows() {
-		FollowOptions store = FollowOptions.DEFAULT.named("store").asState();
-		awaitFailure(this.log.follow(0, (entry) -> {
-			this.log.follow(0, failingAt("fatal"), store);
-			throw new IllegalStateException("a bug");
-		}, store));
+		Subscription store = this.log.follow(0, this::followAgainAndFail);
+		store.read(() -> 1).join();
+		this.log.append("new").join();
+		assertThat(store.ended()).failsWithin(Patience.LIMIT);
+		awaitHealth(null);
+	}
+
+	@Test
+	void aNamedStoreIsOnlyContinuedUnderItsName() {
+		Subscription failed = failedStore(FollowOptions.DEFAULT.named("store"));
+		this.log.follow(failed.position(), failingAt("fatal")).reached(2).join();
+		awaitHealth(HealthCode.STATE_FAILED);
+
+		this.log.follow(failed.position(), failingAt("fatal"), FollowOptions.DEFAULT.named("store"));
+		awaitHealth(null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 0, 2 })
+	void aListenerOfTheSameClassThatBeginsElsewhereLeavesTheFailure(long from) {
+		failedStore(FollowOptions.DEFAULT);
+		this.log.follow(from, failingAt("fatal"), FollowOptions.DEFAULT.asState()).reached(2).join();
+		awaitHealth(HealthCode.STATE_FAILED);
+	}
+
+	@Test
+	void twoStoresThatHaveFailedAtOneEntryNeedTwoSuccessors() {
+		Subscription other = this.log.follow(0, this::apply, FollowOptions.DEFAULT.asState());
+		Subscription failed = failedStore(FollowOptions.DEFAULT);
+		assertThat(other.ended()).failsWithin(Patience.LIMIT);
+		assertThat(failed.ended()).failsWithin(Patience.LIMIT);
+		this.log.follow(failed.position(), failingAt("fatal")).reached(2).join();
+		awaitHealth(HealthCode.STATE_FAILED);
+
+		this.log.follow(other.position(), failingAt("fatal"));
 		awaitHealth(null);
 	}
 
@@ -164,14 +156,19 @@ class StateListenerTests {
 		Subscription export = this.log.follow(0, failingAt("new"));
 		this.log.append("new").join();
 		assertThat(export.ended()).failsWithin(Patience.LIMIT);
-		awaitFailure(this.log.follow(0, failingAt("old")));
+		awaitFailure(this.log.follow(export.position(), failingAt("new")));
 		awaitHealth(null);
 	}
 
-	@Test
-	void closingAFailedListenerEndsTheGuessThatItIsTheState() {
-		failedStore(FollowOptions.DEFAULT).close();
-		awaitFailure(this.log.follow(1, this::apply));
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void closingAFailedListenerEndsTheGuessThatItIsTheState(boolean closesFirst) {
+		Subscription failed = failedStore(FollowOptions.DEFAULT);
+		if (closesFirst) {
+			failed.close();
+		}
+		awaitFailure(this.log.follow(failed.position(), this::apply));
+		failed.close();
 		awaitHealth(null);
 	}
 
@@ -191,7 +188,7 @@ class StateListenerTests {
 
 	private void followAgainAndFail(LogEntry<String> entry) {
 		if (entry instanceof LogEntry.Decided<String> decided && decided.value().equals("new")) {
-			this.successor.complete(this.log.follow(0, this::applyOnceRepaired));
+			this.log.follow(decided.index(), failingAt("fatal"));
 		}
 		apply(entry);
 	}

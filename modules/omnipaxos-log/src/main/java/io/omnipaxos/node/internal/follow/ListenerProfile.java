@@ -84,12 +84,6 @@ record ListenerProfile<T>(LogListener<T> listener, FollowOptions options, @Nulla
 		return (this.follower != null) ? this.follower.attempts(before) : before + 1;
 	}
 
-	/** Returns how its store is recognised, or {@code null} if it can't be a store. */
-	@Nullable ListenerIdentity identity() {
-		return (readsEvents() || this.options.isInBackground()) ? null
-				: new ListenerIdentity(this.options.name(), this.listener.getClass());
-	}
-
 	/**
 	 * Returns what its failure means. The web server takes requests before the
 	 * application is ready, so only the thread tells the application's own listeners from

@@ -4,7 +4,6 @@ import java.util.function.BooleanSupplier;
 
 import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.SubscriptionStatus.Condition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What health has to know about a subscription. It has no reference to the listener, so
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status progress of the subscription
  * @param standing what its failure means
- * @param identity how its store is recognised, or {@code null} if it can't be a store
+ * @param from index at which it has begun
  * @param declaredState whether the application has declared it as the node's state
  * @param replays whether it would need the whole log again after a restart
  * @param replayed index up to which it has replayed the log, or {@link Long#MAX_VALUE}
@@ -20,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param ended whether a failure has ended it
  * @param queried tells whether the application answers from it
  */
-record ListenerReport(SubscriptionStatus status, Standing standing, @Nullable ListenerIdentity identity,
-		boolean declaredState, boolean replays, long replayed, boolean ended, BooleanSupplier queried) {
+record ListenerReport(SubscriptionStatus status, Standing standing, long from, boolean declaredState, boolean replays,
+		long replayed, boolean ended, BooleanSupplier queried) {
 
 	/**
 	 * Returns whether the node is down without the listener. Unless it is declared as
@@ -31,28 +30,16 @@ record ListenerReport(SubscriptionStatus status, Standing standing, @Nullable Li
 	 * @param replayEnd length of the log at the start of the application
 	 */
 	boolean isState(long replayEnd) {
-		return this.declaredState || (this.standing == Standing.STATE && this.status.condition() != Condition.WAITING
+		return this.declaredState || (this.standing == Standing.STATE && !isWaiting()
 				&& (this.queried.getAsBoolean() || this.replayed < replayEnd));
 	}
 
-	boolean isNamed() {
-		return this.identity != null && this.identity.name() != null;
+	boolean isWaiting() {
+		return this.status.condition() == Condition.WAITING;
 	}
 
-	boolean isOfStore() {
-		return this.identity != null && (this.standing == Standing.STATE || this.queried.getAsBoolean());
-	}
-
-	/** Returns whether a new subscription feeds the same store. */
-	boolean isContinuedBy(ListenerReport next) {
-		if (this.identity == null || next.identity == null || !isOfStore()) {
-			return false;
-		}
-		// A start often adds several listeners of one class, which all begin at index 0.
-		boolean ofStart = next.standing == Standing.STATE && !next.declaredState;
-		long from = next.status.position();
-		return next.identity.isSameAs(this.identity)
-				|| (!ofStart && next.identity.resembles(this.identity, from > 0 && from == this.status.position()));
+	long position() {
+		return this.status.position();
 	}
 
 }

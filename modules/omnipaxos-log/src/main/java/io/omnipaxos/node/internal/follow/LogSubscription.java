@@ -3,7 +3,6 @@ package io.omnipaxos.node.internal.follow;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,9 +93,6 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	/** Why the listener receives nothing more, if it has failed. */
 	private volatile @Nullable HoldUp end;
 
-	/** The failed subscription of the same store, which this one has replaced. */
-	private volatile @Nullable ListenerReport predecessor;
-
 	private volatile long decidedAtStart = Long.MAX_VALUE;
 
 	/** Creates a subscription, which is to be started. */
@@ -110,7 +106,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		this.queried.set(profile.options().isState());
 		this.kept = new KeptEntries(this, profile);
 		if (profile.isWatch()) {
-			this.carrier = shared.pool().carrier(() -> guarded(this::turn), this.call, this.finished);
+			this.carrier = shared.pool().carrier(this::turnInPool, this.call, this.finished);
 			this.feed = SubscriptionFeed.ofWatch(this.carrier::wake);
 		}
 		else {
@@ -189,6 +185,15 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		}
 		this.feed.answerReached(position());
 		return false;
+	}
+
+	private boolean turnInPool() {
+		try {
+			return guarded(this::turn);
+		}
+		finally {
+			this.shared.reads().turnEnded(this.carrier);
+		}
 	}
 
 	/** Takes one step of a watch, and returns whether another one is due. */
@@ -283,6 +288,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 	private void finish(RuntimeException reason) {
 		this.feed.end(reason);
 		this.shared.snapshots().forget(this.carrier);
+		this.shared.reads().forget(this.carrier);
 		this.feed.failWaiters(Objects.requireNonNull(this.feed.ended()));
 		this.log.onEnd().accept(this);
 		failure().ifPresentOrElse(this.finished::completeExceptionally, () -> this.finished.complete(null));
@@ -414,38 +420,24 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		return this.listener.name();
 	}
 
-	/** A store may follow again from its listener, just before that throws. */
-	boolean mayBeFailing() {
-		return this.end != null || this.carrier.isCaller();
+	long from() {
+		return this.from;
 	}
 
 	Standing standing() {
 		return this.standing;
 	}
 
-	/** Takes over what a failed subscription of the same store has meant for the node. */
-	void succeed(ListenerReport failed) {
-		this.predecessor = failed;
-		this.queried.compareAndSet(false, failed.queried().getAsBoolean());
-		this.standing = Collections.min(List.of(this.standing, failed.standing()));
-	}
-
-	/** Returns whether it has replaced a failed subscription, and not yet caught up. */
-	boolean isRecovering() {
-		return this.predecessor != null && position() < this.decidedAtStart;
+	/** Returns whether it lacks entries that were decided before it began. */
+	boolean isCatchingUp() {
+		return position() < this.decidedAtStart;
 	}
 
 	ListenerReport report() {
 		SubscriptionStatus status = status();
-		boolean declaredState = this.profile.options().isState();
 		long replayed = this.delivery.isLive() ? Long.MAX_VALUE : status.position();
-		ListenerReport before = this.predecessor;
-		if (before != null) {
-			declaredState |= before.declaredState();
-			replayed = Math.max(replayed, before.replayed());
-		}
-		return new ListenerReport(status, this.standing, this.profile.identity(), declaredState, replays(), replayed,
-				this.end != null, this.queried::get);
+		return new ListenerReport(status, this.standing, this.from, this.profile.options().isState(), replays(),
+				replayed, this.end != null, this.queried::get);
 	}
 
 	/** Returns whether it is a watch, of which a node may have thousands. */
@@ -459,8 +451,7 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 
 	/** Returns whether the listener would need the whole log again after a restart. */
 	boolean replays() {
-		ListenerReport before = this.predecessor;
-		return (this.from == 0 && !isInBackground()) || (before != null && before.replays());
+		return this.from == 0 && !isInBackground();
 	}
 
 	boolean isInBackground() {

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The subscriptions of a log: those that have not ended, started or not, and until they
- * are closed or replaced, the reports of those whose listener has failed. Thread-safe.
+ * are closed, the reports of those whose listener has failed. Thread-safe.
  *
  * @param <T> type of the entries
  */
@@ -44,8 +43,6 @@ public final class Subscriptions<T> {
 
 	/** The latest ones by their identity, without a reference to the listener. */
 	private final Map<Object, ListenerReport> failed = Collections.synchronizedMap(new LinkedHashMap<>());
-
-	private final Succession succession = new Succession();
 
 	/** Number of backups that are reading the log. */
 	private final AtomicInteger copies = new AtomicInteger();
@@ -115,17 +112,12 @@ public final class Subscriptions<T> {
 		if (this.replayingState == null && subscription.standing() == Standing.STATE && subscription.replays()) {
 			this.replayingState = subscription.name();
 		}
-		Object replaced = this.succession.added(subscription, this.open);
 		this.open.add(subscription);
 		if (subscription.followsState()) {
 			this.followersOfState.add(subscription);
 		}
 		this.names.merge(subscription.name(), 1, Integer::sum);
 		this.observers.forEach((observer) -> observer.accept(subscription.name()));
-		ListenerReport last = (replaced != null) ? this.failed.remove(replaced) : null;
-		if (last != null) {
-			reportEnds(Set.of(last.status().name()));
-		}
 		return subscription;
 	}
 
@@ -184,20 +176,39 @@ public final class Subscriptions<T> {
 	 * @param replayEnd length of the log at the start of the application
 	 */
 	public List<SubscriptionStatus> ofState(long replayEnd) {
-		return reports((one) -> one.standing() == Standing.STATE).filter((report) -> report.isState(replayEnd))
-			.map(ListenerReport::status)
+		Stream<ListenerReport> own = current((one) -> one.standing() == Standing.STATE)
+			.filter((report) -> report.isState(replayEnd));
+		return Stream.concat(own.map(ListenerReport::status), successorsOfState(replayEnd).map(LogSubscription::status))
 			.toList();
 	}
 
 	/** Returns one of these that is catching up after a failure, or {@code null}. */
 	public @Nullable SubscriptionStatus recovering(long replayEnd) {
-		return this.open.stream()
-			.filter(LogSubscription::isRecovering)
-			.map(LogSubscription::report)
-			.filter((report) -> report.isState(replayEnd) && report.status().condition() != Condition.PAUSED)
-			.map(ListenerReport::status)
+		return successorsOfState(replayEnd).filter(LogSubscription::isCatchingUp)
+			.map(LogSubscription::status)
+			.filter((status) -> status.condition() != Condition.PAUSED)
 			.findFirst()
 			.orElse(null);
+	}
+
+	private Stream<LogSubscription<?>> successorsOfState(long replayEnd) {
+		return successions().flatMap((succession) -> succession.ofState(replayEnd).stream());
+	}
+
+	private Stream<Succession> successions() {
+		Map<String, List<ListenerReport>> byName;
+		synchronized (this.failed) {
+			byName = this.failed.values().stream().collect(Collectors.groupingBy((report) -> report.status().name()));
+		}
+		return byName.values().stream().map((failures) -> Succession.of(failures, this.open));
+	}
+
+	/** The same as {@link #reports}, without the failures that have their successors. */
+	private Stream<ListenerReport> current(Predicate<LogSubscription<T>> wanted) {
+		List<ListenerReport> continued = successions().filter(Succession::isComplete)
+			.flatMap((succession) -> succession.failures().stream())
+			.toList();
+		return reports(wanted).filter((report) -> !continued.contains(report));
 	}
 
 	/** Returns the reports of some open subscriptions, and of all that have failed. */
@@ -265,15 +276,12 @@ public final class Subscriptions<T> {
 		gone.add(subscription.name());
 		ListenerReport last = subscription.report();
 		boolean forgotten = subscription.isDismissed() || (subscription.isWatch() && last.standing() == Standing.GUEST);
-		boolean replaced = this.succession.ended(subscription, this.open.contains(subscription));
-		if (last.status().condition() == Condition.FAILED && !forgotten && !replaced) {
+		if (last.status().condition() == Condition.FAILED && !forgotten) {
 			remember(subscription.key(), last);
 		}
 		else {
 			this.failed.remove(subscription.key());
 		}
-		Optional.ofNullable(this.succession.reopened(subscription))
-			.ifPresent((vacancy) -> remember(vacancy.key(), vacancy.report()));
 		this.lengthCheck.remove(subscription);
 		this.followersOfState.remove(subscription);
 		if (this.open.remove(subscription)) {
@@ -353,7 +361,7 @@ public final class Subscriptions<T> {
 			.filter(LogSubscription::isWatch)
 			.collect(Collectors.toMap(LogSubscription::name, Function.identity(),
 					BinaryOperator.minBy(Comparator.comparingLong(LogSubscription::position))));
-		return reports((one) -> !one.isWatch() || one.equals(slowest.get(one.name())));
+		return current((one) -> !one.isWatch() || one.equals(slowest.get(one.name())));
 	}
 
 }

@@ -1,109 +1,63 @@
 package io.omnipaxos.node.internal.follow;
 
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the new subscription of a store take over the standing of its failed one. Not
- * thread-safe.
+ * The failed subscriptions of one name, and the open ones that continue them. A
+ * subscription continues another if it begins at the entry at which that one has failed.
+ * <p>
+ * It is worked out anew for each question, so no failure is forgotten. A failure counts
+ * again if its successor ends, and passes nothing on once it is closed.
+ *
+ * @param failures the failed subscriptions that are not closed
+ * @param successors one for each failure that no other has continued, or none at all
  */
-final class Succession {
-
-	private static final int MAX_VACANCIES = 100;
-
-	/** Failed stores that have not followed again, by the keys of their subscriptions. */
-	private final Map<Object, Vacancy> vacancies = new LinkedHashMap<>();
-
-	/** Vacancies that an unnamed listener has filled, by the key of its subscription. */
-	private final Map<Object, Vacancy> guessed = new HashMap<>();
-
-	/** Successors that were added before the end of a subscription, by its key. */
-	private final Map<Object, LogSubscription<?>> early = new HashMap<>();
+record Succession(List<ListenerReport> failures, List<LogSubscription<?>> successors) {
 
 	/**
-	 * Takes a subscription that has not started yet.
-	 * @param open the other subscriptions that have not ended
-	 * @return key of the failed subscription that it replaces, or {@code null}
+	 * Finds the successors of some failures.
+	 * @param open all subscriptions that have not ended
 	 */
-	@Nullable Object added(LogSubscription<?> subscription, List<? extends LogSubscription<?>> open) {
-		if (subscription.isInBackground()) {
-			return null;
-		}
-		ListenerReport next = subscription.report();
-		for (LogSubscription<?> other : open) {
-			if (other.mayBeFailing() && other.report().isContinuedBy(next)) {
-				this.early.put(other.key(), subscription);
-				return null;
+	static Succession of(List<ListenerReport> failures, List<? extends LogSubscription<?>> open) {
+		List<Long> looseEnds = new ArrayList<>();
+		failures.stream()
+			.sorted(Comparator.comparingLong(ListenerReport::from).thenComparingLong(ListenerReport::position))
+			.forEach((failure) -> {
+				continues(failure.from(), looseEnds);
+				looseEnds.add(failure.position());
+			});
+		String name = failures.get(0).status().name();
+		List<LogSubscription<?>> successors = new ArrayList<>();
+		for (LogSubscription<?> next : open) {
+			if (next.name().equals(name) && !next.isClosed() && continues(next.from(), looseEnds)) {
+				successors.add(next);
 			}
 		}
-		// An export may retry by closing and following again, so a close ends the guess.
-		Vacancy filled = this.vacancies.values()
-			.stream()
-			.filter((vacancy) -> (!vacancy.closed() || next.declaredState()) && vacancy.report().isContinuedBy(next))
-			.min(Comparator.comparing(Vacancy::closed))
-			.orElse(null);
-		if (filled == null) {
-			return null;
-		}
-		this.vacancies.remove(filled.key());
-		fill(filled, subscription);
-		return filled.key();
+		return new Succession(failures, looseEnds.isEmpty() ? successors : List.of());
 	}
 
-	private void fill(Vacancy vacancy, LogSubscription<?> successor) {
-		if (!vacancy.closed() && !successor.report().isNamed()) {
-			this.guessed.put(successor.key(), vacancy);
-		}
-		successor.succeed(vacancy.report());
+	/** Any listener may begin at index 0, so that is no sign of a successor. */
+	private static boolean continues(long from, List<Long> looseEnds) {
+		return from > 0 && looseEnds.remove(Long.valueOf(from));
+	}
+
+	/** Returns whether each of the listeners runs again. */
+	boolean isComplete() {
+		return !this.successors.isEmpty();
 	}
 
 	/**
-	 * Takes a subscription that has ended, or was closed after its end.
-	 * @param wasOpen whether it has ended just now
-	 * @return whether another one replaces it now
+	 * Returns the successors that have taken over the node's state.
+	 * @param replayEnd length of the log at the start of the application
 	 */
-	boolean ended(LogSubscription<?> subscription, boolean wasOpen) {
-		Object key = subscription.key();
-		ListenerReport last = subscription.report();
-		LogSubscription<?> successor = this.early.remove(key);
-		if (!last.ended() || !last.isOfStore()) {
-			return false;
+	List<LogSubscription<?>> ofState(long replayEnd) {
+		if (this.failures.stream().noneMatch((failure) -> failure.isState(replayEnd))) {
+			return List.of();
 		}
-		if (successor != null && !successor.isClosed()) {
-			fill(new Vacancy(key, last, subscription.isDismissed()), successor);
-			return true;
-		}
-		if (wasOpen || this.vacancies.containsKey(key)) {
-			this.vacancies.put(key, new Vacancy(key, last, subscription.isDismissed()));
-		}
-		if (this.vacancies.size() > MAX_VACANCIES) {
-			this.vacancies.remove(this.vacancies.keySet().iterator().next());
-		}
-		return false;
-	}
-
-	/**
-	 * Takes back a guess whose successor was closed, because that was no store.
-	 * @return the failure that counts again, or {@code null}
-	 */
-	@Nullable Vacancy reopened(LogSubscription<?> ended) {
-		if (ended.isDismissed()) {
-			this.guessed.values().removeIf((vacancy) -> vacancy.key().equals(ended.key()));
-		}
-		Vacancy vacancy = this.guessed.remove(ended.key());
-		if (vacancy == null || ended.failure().isPresent()) {
-			return null;
-		}
-		this.vacancies.put(vacancy.key(), vacancy);
-		return vacancy;
-	}
-
-	record Vacancy(Object key, ListenerReport report, boolean closed) {
+		boolean declared = this.failures.stream().anyMatch(ListenerReport::declaredState);
+		return this.successors.stream().filter((next) -> declared || !next.report().isWaiting()).toList();
 	}
 
 }

@@ -2,7 +2,6 @@ package io.omnipaxos.node.internal.follow;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -14,14 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchReads {
 
-	/** Behind a read that lasts longer, a watch waits without a thread. */
-	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
+	/** These wait without a thread, so that watches which need no read pass them. */
 	private final Set<Carrier> waiting = new LinkedHashSet<>();
 
 	private boolean taken;
 
-	private long takenAt;
+	/** The watch that was woken to read next. Waking all would take quadratic time. */
+	private volatile @Nullable Carrier called;
 
 	/**
 	 * Runs a read, or wakes the watch when it may try again.
@@ -39,33 +37,40 @@ public final class WatchReads {
 		}
 	}
 
+	/** Calls the next watch if this one was called, and has not needed its read. */
+	void turnEnded(Carrier watch) {
+		if (watch.equals(this.called)) {
+			callNext();
+		}
+	}
+
+	/** Takes a watch that is in its last turn. */
+	synchronized void forget(Carrier watch) {
+		this.waiting.remove(watch);
+	}
+
 	private synchronized boolean acquire(Carrier watch) {
-		try {
-			while (this.taken && patience() > 0) {
-				TimeUnit.NANOSECONDS.timedWait(this, patience());
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
 		if (this.taken) {
 			this.waiting.add(watch);
 			return false;
 		}
+		this.waiting.remove(watch);
 		this.taken = true;
-		this.takenAt = System.nanoTime();
 		return true;
-	}
-
-	private long patience() {
-		return this.takenAt + PATIENCE_NANOS - System.nanoTime();
 	}
 
 	private synchronized void release() {
 		this.taken = false;
-		notifyAll();
-		this.waiting.forEach(Carrier::wake);
-		this.waiting.clear();
+		callNext();
+	}
+
+	private synchronized void callNext() {
+		Carrier next = (this.taken || this.waiting.isEmpty()) ? null : this.waiting.iterator().next();
+		this.called = next;
+		if (next != null) {
+			this.waiting.remove(next);
+			next.wake();
+		}
 	}
 
 }
