@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.omnipaxos.node.state.Event;
@@ -19,6 +21,7 @@ import io.omnipaxos.spring.internal.PersistenceContexts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The methods of a projection. For one thread. */
 final class EventMethods {
@@ -134,32 +137,60 @@ final class EventMethods {
 	/**
 	 * Passes events on in one transaction, and returns what that returns.
 	 * @param swallowed returns what to throw for a failure that advice has swallowed
+	 * @param cut is called in the transaction if that has to end early, with the index of
+	 * the first command that it leaves out
 	 */
 	boolean take(List<? extends Event<?>> events, Transaction transaction, UnaryOperator<Exception> swallowed,
-			Progress progress) {
+			Progress progress, LongConsumer cut) {
 		List<Call> calls = calls(events);
 		if (calls.size() == 1) {
 			return calls.get(0).method().call(calls.get(0).argument(), transaction, swallowed);
 		}
-		boolean moved = transaction.run(() -> make(calls, progress));
+		boolean moved = transaction.run(() -> {
+			int made = make(calls, progress);
+			if (made < calls.size()) {
+				cut.accept(calls.get(made).first());
+				calls.subList(made, calls.size()).clear();
+			}
+		});
 		calls.forEach((call) -> call.method().afterCommit(call.argument()));
 		return moved;
 	}
 
 	/**
 	 * Each node has other batches, so a command must not see the entities of the previous
-	 * one.
+	 * one. But a callback of the transaction may still need them, so they are committed
+	 * instead of detached once there is such a callback.
+	 * @return number of calls that were made
 	 */
-	private static void make(List<Call> calls, Progress progress) {
-		long previous = Long.MAX_VALUE;
-		for (Call call : calls) {
-			if (call.first() > previous) {
-				PersistenceContexts.flushAndClear();
+	private static int make(List<Call> calls, Progress progress) {
+		boolean divisible = IntStream.range(1, calls.size())
+			.allMatch((i) -> calls.get(i).first() >= calls.get(i - 1).last());
+		int callbacks = callbacks();
+		boolean needed = false;
+		for (int i = 0; i < calls.size(); i++) {
+			Call call = calls.get(i);
+			if (i > 0 && call.first() > calls.get(i - 1).last()) {
+				needed = needed || (PersistenceContexts.holdEntities() && callbacks() > callbacks);
+				if (divisible && (needed || !progress.goesOn(call.first()))) {
+					return i;
+				}
+				if (!needed) {
+					PersistenceContexts.flushAndClear();
+				}
+			}
+			if (!divisible) {
+				progress.check(call.first());
 			}
 			progress.at(call.first());
 			call.method().call(call.argument());
-			previous = call.last();
 		}
+		return calls.size();
+	}
+
+	private static int callbacks() {
+		return TransactionSynchronizationManager.isSynchronizationActive()
+				? TransactionSynchronizationManager.getSynchronizations().size() : 0;
 	}
 
 	/** Keeps the order of the events, and passes as many at once as possible. */

@@ -209,6 +209,13 @@ final class Positions {
 		});
 	}
 
+	/** Corrects the position that the current {@link #move} has written. */
+	void takeBack(Position written, Position reached) {
+		if (!write(written, reached)) {
+			throw new PositionUnavailableException("The position has changed within its transaction", null);
+		}
+	}
+
 	/**
 	 * Fills the tables. Emptying them may commit the transaction, as TRUNCATE does in
 	 * many databases. So the row is marked first, and gets its new position only when

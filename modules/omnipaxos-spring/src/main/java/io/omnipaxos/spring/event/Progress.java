@@ -13,19 +13,46 @@ import org.jspecify.annotations.Nullable;
  */
 final class Progress {
 
-	/** An ordinary batch still commits, because a log in memory can't repeat it. */
+	/** Time for which any batch continues after the stop. */
 	private static final Duration GRACE = Duration.ofSeconds(2);
+
+	/**
+	 * A batch that can end within this time does so, because a log in memory can't repeat
+	 * it. The close of a subscription waits a second longer.
+	 */
+	private static final Duration PATIENCE = Duration.ofSeconds(9);
 
 	private final AtomicLong furthest = new AtomicLong(-1);
 
-	private volatile @Nullable Long deadline;
+	private volatile @Nullable Long stoppedAt;
+
+	private volatile Batch batch = new Batch(0, 0, 0);
 
 	private volatile boolean filling;
 
-	/** Records that the work on a command begins, unless the projection has stopped. */
+	/** Records that the work on the commands of a range begins. */
+	void begin(long first, long last) {
+		this.batch = new Batch(first, last, System.nanoTime());
+	}
+
+	/** Records that the work on a command begins. */
 	void at(long index) {
-		checkRunning();
 		this.furthest.accumulateAndGet(index, Math::max);
+	}
+
+	/** Throws a {@link CancellationException} unless the batch {@link #goesOn}. */
+	void check(long index) {
+		if (!goesOn(index)) {
+			throw stopped();
+		}
+	}
+
+	/** Returns whether a stop leaves time for the commands from an index on. */
+	boolean goesOn(long index) {
+		Long stop = this.stoppedAt;
+		long now = System.nanoTime();
+		return stop == null || now - stop <= GRACE.toNanos()
+				|| now - stop + this.batch.nanosFrom(index, now) <= PATIENCE.toNanos();
 	}
 
 	/** Returns the highest index so far, which a repeated attempt does not raise. */
@@ -51,15 +78,30 @@ final class Progress {
 
 	/** Gives the current batch a moment to end. */
 	void stop() {
-		this.deadline = System.nanoTime() + GRACE.toNanos();
+		this.stoppedAt = System.nanoTime();
 	}
 
 	/** Throws a {@link CancellationException} once that moment is over. */
 	void checkRunning() {
-		Long end = this.deadline;
-		if (end != null && System.nanoTime() - end > 0) {
-			throw new CancellationException("The projection has stopped");
+		Long stop = this.stoppedAt;
+		if (stop != null && System.nanoTime() - stop > GRACE.toNanos()) {
+			throw stopped();
 		}
+	}
+
+	private static CancellationException stopped() {
+		return new CancellationException("The projection has stopped");
+	}
+
+	private record Batch(long first, long last, long beganNanos) {
+
+		/** Estimates the time for the rest from the pace so far. */
+		double nanosFrom(long index, long now) {
+			return (index > this.first)
+					? (double) (now - this.beganNanos) / (index - this.first) * (this.last + 1 - index)
+					: Double.POSITIVE_INFINITY;
+		}
+
 	}
 
 }

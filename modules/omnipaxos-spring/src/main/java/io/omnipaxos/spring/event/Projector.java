@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.omnipaxos.node.AttemptsExhaustedException;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
@@ -72,9 +73,9 @@ final class Projector {
 
 	/**
 	 * Up to this index, events are processed one command at a time, because one of them
-	 * fails.
+	 * fails, or has ended a transaction early.
 	 */
-	private long suspectedUntil;
+	private long apartUntil;
 
 	/** Index of the last command with an event for which a method threw an exception. */
 	private long failedAt = -1;
@@ -387,12 +388,16 @@ final class Projector {
 			this.builds.refuseIfTakenOver();
 		}
 		List<? extends Event<?>> rest = events;
+		if (!events.isEmpty()) {
+			this.progress.begin(events.get(0).index(), events.get(events.size() - 1).index());
+		}
 		while (this.position != null && !rest.isEmpty()) {
 			Position from = this.position;
 			List<? extends Event<?>> wanted = rest.stream().filter((event) -> event.index() >= from.index()).toList();
 			if (wanted.isEmpty()) {
 				return;
 			}
+			this.progress.check(wanted.get(0).index());
 			this.progress.at(wanted.get(0).index());
 			if (this.standby.waitsFor(wanted.get(0).index())) {
 				this.position = null;
@@ -400,10 +405,9 @@ final class Projector {
 			}
 			long limit = this.fence.admit(wanted.get(0).index());
 			int single = countBefore(wanted.get(0).index() + 1, wanted);
-			boolean apart = wanted.get(0).index() < this.suspectedUntil || this.methods.wouldEncloseAdvice(wanted);
+			boolean apart = wanted.get(0).index() < this.apartUntil || this.methods.wouldEncloseAdvice(wanted);
 			int size = apart ? single : countBefore(limit, wanted);
-			take(from, wanted.subList(0, size), size == single);
-			rest = wanted.subList(size, wanted.size());
+			rest = wanted.subList(take(from, wanted.subList(0, size), size == single), wanted.size());
 		}
 	}
 
@@ -411,24 +415,30 @@ final class Projector {
 		return (int) events.stream().takeWhile((event) -> event.index() < index).count();
 	}
 
-	private void take(Position from, List<? extends Event<?>> events, boolean single) {
-		// Only the last event is compared later. A log that loses the commands after it
-		// may get events in their place.
-		long end = events.get(events.size() - 1).index() + 1;
-		Position to = from.movedTo(end, this.source.log().place(0).log(), this.source.entryAfter(events), this.owner);
+	/** Returns how many of the events need no further call. */
+	private int take(Position from, List<? extends Event<?>> events, boolean single) {
+		Position to = after(from, events);
+		long end = to.index();
+		AtomicReference<Position> reached = new AtomicReference<>(to);
 		// Reset until it is known again: a commit may have succeeded although it threw an
 		// exception.
 		this.position = null;
 		try {
 			warnOfAdvice(events);
-			noteMove(to, this.methods.take(events, (work) -> this.positions.move(from, to, work),
-					this::explainSwallowed, this.progress));
+			boolean done = this.methods.take(events, (work) -> this.positions.move(from, to, work),
+					this::explainSwallowed, this.progress, (next) -> {
+						reached.set(after(from, events.subList(0, countBefore(next, events))));
+						this.positions.takeBack(to, reached.get());
+						this.apartUntil = Math.max(this.apartUntil, end);
+					});
+			noteMove(reached.get(), done);
+			return countBefore(reached.get().index(), events);
 		}
 		catch (RuntimeException ex) {
 			this.progress.checkRunning();
 			if (!single && !isOutage(ex)) {
-				this.suspectedUntil = Math.max(this.suspectedUntil, end);
-				return;
+				this.apartUntil = Math.max(this.apartUntil, end);
+				return events.size();
 			}
 			if (!isLast(ex, events.get(0).index())) {
 				throw ex;
@@ -437,7 +447,17 @@ final class Projector {
 				throw stopped(ex);
 			}
 			skip(from, to, events, ex);
+			return events.size();
 		}
+	}
+
+	/**
+	 * Only the last event is compared later. A log that loses the commands after it may
+	 * get events in their place.
+	 */
+	private Position after(Position from, List<? extends Event<?>> events) {
+		return from.movedTo(events.get(events.size() - 1).index() + 1, this.source.log().place(0).log(),
+				this.source.entryAfter(events), this.owner);
 	}
 
 	/** The author of the advice expects the projection to continue. */

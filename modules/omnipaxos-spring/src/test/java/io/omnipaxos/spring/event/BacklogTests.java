@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -87,7 +90,7 @@ class BacklogTests {
 
 	@Test
 	@Tag("full")
-	void aStopRollsALongBatchBackAndSkipsNothing() {
+	void aStopCommitsWhatALongBatchHasDoneAndSkipsNothing() {
 		append(IntStream.range(0, 2000).toArray());
 		Slow slow;
 		try (ProjectingApplication application = start(Slow.class)) {
@@ -95,8 +98,32 @@ class BacklogTests {
 			await().until(() -> slow.thread.get() != null);
 		}
 		assertThat(slow.thread.get().isAlive()).isFalse();
-		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_projection")).isEmpty();
+		assertThat(position()).isEqualTo(slow.calls.get()).isLessThan(2000);
 		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_skipped_event")).isEmpty();
+	}
+
+	@Test
+	@Tag("full")
+	void aStopLetsABatchOfSomeSecondsEnd() {
+		append(IntStream.range(0, 150).toArray());
+		try (ProjectingApplication application = start(Slow.class)) {
+			await().until(() -> application.bean(Slow.class).calls.get() > 0);
+		}
+		assertThat(position()).isEqualTo(150);
+	}
+
+	@Test
+	@Tag("full")
+	void aCallbackBeforeTheCommitStillChangesTheEntityOfItsEntry() {
+		append(1, 2, 3);
+		try (ProjectingApplication application = start(JpaProjectionTests.Factory.class,
+				JpaProjectionTests.Manager.class, Completing.class)) {
+			application.bean(Projections.class).catchUp("backlog", Patience.LIMIT);
+			assertThat(this.jdbc.queryForList("SELECT customer FROM ticket", String.class)).containsExactly("complete",
+					"complete", "complete");
+			assertThat(application.bean(Completing.class).calls).containsExactly(1, 2, 3);
+			assertThat(position()).isEqualTo(3);
+		}
 	}
 
 	@Test
@@ -116,6 +143,10 @@ class BacklogTests {
 				.hasMessageContaining("only in STOCK_COPY_3_0"));
 		}
 		tables.execute("SHUTDOWN");
+	}
+
+	private long position() {
+		return this.jdbc.queryForObject("SELECT next_index FROM omnipaxos_projection", Long.class);
 	}
 
 	private void append(int... counts) {
@@ -147,6 +178,33 @@ class BacklogTests {
 			else {
 				this.entities.createQuery("UPDATE ticket SET customer = 'sold out'").executeUpdate();
 			}
+		}
+
+	}
+
+	@Projection(name = "backlog")
+	static class Completing {
+
+		final List<Integer> calls = new CopyOnWriteArrayList<>();
+
+		private final EntityManager entities;
+
+		Completing(EntityManagerFactory factory) {
+			this.entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
+		}
+
+		@OnEvents
+		void on(Order order) {
+			this.calls.add(order.count());
+			Ticket ticket = this.entities.merge(new Ticket("ticket " + order.count(), "new"));
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					ticket.customer = "complete";
+				}
+
+			});
 		}
 
 	}
@@ -190,9 +248,12 @@ class BacklogTests {
 
 		final AtomicReference<Thread> thread = new AtomicReference<>();
 
+		final AtomicLong calls = new AtomicLong();
+
 		@OnEvents
 		void on(Order order) {
 			this.thread.set(Thread.currentThread());
+			this.calls.incrementAndGet();
 			LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
 		}
 

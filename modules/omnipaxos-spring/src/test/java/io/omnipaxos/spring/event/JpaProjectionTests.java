@@ -101,7 +101,7 @@ class JpaProjectionTests {
 		@Id
 		private String seat = "";
 
-		private String customer = "";
+		String customer = "";
 
 		Ticket() {
 		}
