@@ -146,7 +146,8 @@ final class TestNode {
 		created.registerBean("omniPaxosTestStorage", StorageFactory.class, () -> this.storage,
 				(definition) -> definition.setDestroyMethodName(""));
 		if (this.web) {
-			this.managementPort.choose(created.getEnvironment());
+			// By then, the files of @PropertySource have been read.
+			created.addBeanFactoryPostProcessor((beans) -> this.managementPort.choose(created.getEnvironment()));
 		}
 		String url = created.getEnvironment().getProperty("spring.datasource.url", "");
 		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:")) {
