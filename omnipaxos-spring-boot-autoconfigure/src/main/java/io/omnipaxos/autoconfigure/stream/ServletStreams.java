@@ -13,10 +13,12 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpOutputMessage;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.filter.ShallowEtagHeaderFilter;
@@ -66,9 +68,11 @@ record ServletStreams(StreamHub hub) implements WebMvcConfigurer, AsyncHandlerMe
 		return Answer.isStream(value);
 	}
 
+	/** Spring also asks this for a value that another handler has called asynchronous. */
 	@Override
 	public boolean supportsReturnType(MethodParameter type) {
-		return Answer.mayBeStream(type.getParameterType());
+		Class<?> body = ResolvableType.forMethodParameter(type).as(ResponseEntity.class).getGeneric().toClass();
+		return Answer.mayBeStream(type.getParameterType()) && body.isAssignableFrom(ChangeStream.class);
 	}
 
 	@Override
