@@ -121,7 +121,7 @@ class H2RecoveryPostProcessorTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", ";CIPHER=AES" })
-	void aSecondDatabaseSurvivesAnInterruptAndCanBeProtectedLater(String settings) throws SQLException {
+	void aSecondDatabaseSurvivesAnInterruptAndCanBeProtectedLater(String settings) throws SQLException, IOException {
 		try (HikariDataSource reports = new HikariDataSource()) {
 			reports.setJdbcUrl("jdbc:h2:%s;MAX_MEMORY_ROWS=2%s".formatted(this.directory.resolve("reports"), settings));
 			reports.setPassword("file user");
@@ -138,6 +138,7 @@ class H2RecoveryPostProcessorTests {
 				assertThat(EmbeddedH2.protect(connection)).isTrue();
 				assertThat(sql.executeUpdate("insert into report select x from report, system_range(1, 50)"))
 					.isEqualTo(50);
+				assertThat(hasOrderedWrites("reports")).isEqualTo(settings.isEmpty());
 			}
 		}
 	}

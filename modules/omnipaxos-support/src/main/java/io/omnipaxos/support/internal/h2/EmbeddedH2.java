@@ -60,8 +60,8 @@ public final class EmbeddedH2 {
 	}
 
 	/**
-	 * Only keeps interrupts from closing a database. Without a write delay, the threads
-	 * of the application write its file.
+	 * Protects a database from interrupts and from the end of the process, and keeps it
+	 * small. Its commits are not synced, so a power cut may damage it.
 	 */
 	public static void shield(Connection connection) throws SQLException {
 		try {

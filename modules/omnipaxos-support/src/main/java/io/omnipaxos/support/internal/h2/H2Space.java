@@ -1,5 +1,6 @@
 package io.omnipaxos.support.internal.h2;
 
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * H2 writes each commit as a chunk of all changed pages. It does not know when a chunk
  * has reached the disk, so it keeps each one for its retention time, 45 seconds. With an
- * {@link OrderedChannel}, we do know, and free obsolete chunks much sooner.
+ * {@link OrderedChannel}, we do know, and free obsolete chunks much sooner. Without one,
+ * each round begins with a sync.
  * <p>
  * A single page that is still in use keeps its whole chunk. Without a write delay, H2 has
  * no thread that moves such pages together, so that is done here, too.
@@ -27,6 +29,8 @@ final class H2Space {
 	private static final Logger logger = LoggerFactory.getLogger(H2Space.class);
 
 	private static final int BYTES_PER_ROUND = 128 << 10;
+
+	private static final int BYTES_PER_SYNC = 4 << 20;
 
 	private static final int ROUNDS_PER_COMPACTION = 16;
 
@@ -46,12 +50,15 @@ final class H2Space {
 
 	private final BusySessions readers;
 
+	private final boolean ordered;
+
 	private final AtomicLong written = new AtomicLong();
 
 	/** Guarded by the lock of the store. */
 	private long rounds;
 
-	H2Space(Database database, OpenFile file, ReentrantLock lock, BusySessions readers) {
+	H2Space(Database database, OpenFile file, ReentrantLock lock, BusySessions readers, boolean ordered) {
+		this.ordered = ordered;
 		this.file = file;
 		this.readers = readers;
 		this.lock = lock;
@@ -62,7 +69,8 @@ final class H2Space {
 	/** Counts a commit. H2 is in the middle of it, so a round needs another thread. */
 	void committed(int bytes) {
 		long before = this.written.getAndAdd(bytes);
-		if (before < BYTES_PER_ROUND && before + bytes >= BYTES_PER_ROUND) {
+		int limit = this.ordered ? BYTES_PER_ROUND : BYTES_PER_SYNC;
+		if (before < limit && before + bytes >= limit) {
 			try {
 				DaemonThread.run(this::reclaim);
 			}
@@ -81,11 +89,14 @@ final class H2Space {
 			this.written.set(0);
 			if (!this.store.isClosed() && isAllowed(this.store, sessions)) {
 				this.file.endPipeline();
+				if (!this.ordered) {
+					this.file.sync();
+				}
 				long version = this.store.getCurrentVersion();
 				round(Math.toIntExact(version - this.readers.oldestVersion(sessions, version)));
 			}
 		}
-		catch (IllegalAccessException | RuntimeException ex) {
+		catch (IllegalAccessException | SQLException | RuntimeException ex) {
 			logger.warn("Can't reclaim space in {}", this.database.getName(), ex);
 		}
 		finally {

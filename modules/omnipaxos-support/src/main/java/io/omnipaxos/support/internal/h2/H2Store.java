@@ -135,30 +135,35 @@ final class H2Store {
 		}
 	}
 
-	/** Keeps interrupts from closing the file, which needs no sync. */
-	void shield() throws ReflectiveOperationException {
-		synchronized (this.file) {
-			FileChannel own = (FileChannel) this.channel.get(this.file);
-			if (!own.getClass().getPackageName().equals(H2Store.class.getPackageName())) {
-				install(own, own, null);
-			}
-		}
+	/** Does all of {@link #protect} that needs no sync for each commit. */
+	void shield() throws SQLException, ReflectiveOperationException {
+		takeOver(false);
 	}
 
 	/** Puts our wrappers in place, unless they are. */
 	void protect() throws SQLException, ReflectiveOperationException {
+		takeOver(true);
+	}
+
+	/**
+	 * The wrappers that it finds may be from another class loader, as after a restart of
+	 * the application.
+	 * @param ordered whether the file has to survive a power cut
+	 */
+	private void takeOver(boolean ordered) throws SQLException, ReflectiveOperationException {
 		// H2 does not use this monitor. Other connections wait here for the repair.
 		synchronized (this.file) {
-			// The wrapper may be from another class loader, as after a restart of the
-			// application.
-			if (this.maps.get(this.store).getClass() != ConcurrentHashMap.class) {
+			boolean untouched = this.maps.get(this.store).getClass() == ConcurrentHashMap.class;
+			if (untouched) {
+				preventUnsafeMoves();
+				wrapMaps();
+			}
+			else if (!ordered || !isOnlyShielded()) {
 				return;
 			}
-			preventUnsafeMoves();
-			wrapMaps();
 			try (CalmThreads threads = new CalmThreads()) {
 				threads.callInAnyCase(() -> {
-					this.store.executeFilestoreOperation(() -> unchecked(this::takeOverFile));
+					this.store.executeFilestoreOperation(() -> unchecked(() -> takeOverFile(ordered)));
 					unchecked(() -> this.repair.completeCommits(this.database.getStore()));
 					return this;
 				});
@@ -167,6 +172,11 @@ final class H2Store {
 				throw DbException.toSQLException(ex);
 			}
 		}
+	}
+
+	private boolean isOnlyShielded() throws ReflectiveOperationException {
+		Object outermost = (isEncrypted() ? this.encrypted : this.channel).get(this.file);
+		return outermost.getClass().getName().equals(UninterruptibleChannel.Unordered.class.getName());
 	}
 
 	@SuppressWarnings("unchecked")
@@ -194,11 +204,13 @@ final class H2Store {
 	}
 
 	/** Runs while nothing else writes. */
-	private void takeOverFile() throws ReflectiveOperationException, IOException {
+	private void takeOverFile(boolean ordered) throws ReflectiveOperationException, IOException {
 		this.openFile.endPipeline();
-		nameLastCommit();
+		if (ordered) {
+			nameLastCommit();
+		}
 		BusySessions readers = new BusySessions(this.sessionLock, this.store.getCurrentVersion());
-		wrapChannels(new H2Space(this.database, this.openFile, storeLock(), readers));
+		wrapChannels(new H2Space(this.database, this.openFile, storeLock(), readers, ordered), ordered);
 		this.repair.dropOverwrittenChunks(this.file);
 	}
 
@@ -209,21 +221,19 @@ final class H2Store {
 		this.file.sync();
 	}
 
-	private void wrapChannels(H2Space space) throws ReflectiveOperationException, IOException {
+	private void wrapChannels(H2Space space, boolean ordered) throws ReflectiveOperationException, IOException {
 		this.store.setVersionsToKeep(OrderedChannel.VERSIONS_TO_KEEP);
 		FileChannel current = (FileChannel) this.channel.get(this.file);
 		FileChannel own = (current instanceof UninterruptibleChannel shield) ? shield.target() : current;
-		FileChannel ordered = new OrderedChannel(own, this.file.getStoreHeader(), this.file.lastChunkVersion(),
-				space::committed);
-		install(own, ordered, openPlain(own));
-	}
-
-	private void install(FileChannel own, FileChannel target, @Nullable RandomAccessFile plain)
-			throws ReflectiveOperationException {
+		RandomAccessFile plain = (current instanceof UninterruptibleChannel shield) ? shield.plain() : openPlain(own);
 		CalmThreads threads = new CalmThreads();
-		FileChannel wrapped = new UninterruptibleChannel(target, plain, threads);
+		FileChannel wrapped = ordered
+				? new UninterruptibleChannel(new OrderedChannel(own, this.file.getStoreHeader(),
+						this.file.lastChunkVersion(), space::committed), plain, threads)
+				: new UninterruptibleChannel.Unordered(own, plain, threads, space::committed);
 		if (this.encrypted.get(this.file) instanceof FileChannel original) {
-			FileChannel raw = new UninterruptibleChannel(original, null, threads);
+			FileChannel raw = ordered ? new UninterruptibleChannel(original, null, threads)
+					: new UninterruptibleChannel.Unordered(original, null, threads, space::committed);
 			this.encrypted.set(this.file, raw);
 			wrapped = new KeyedChannel((FileEncrypt) own, raw, wrapped);
 		}

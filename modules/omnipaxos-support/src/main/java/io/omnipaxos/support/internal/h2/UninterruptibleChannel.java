@@ -5,6 +5,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.function.IntConsumer;
 
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.store.fs.FileBaseDefault;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * system's cache. So a plain file is read through a second descriptor.
  */
 @SuppressWarnings("UnsynchronizedOverridesSynchronized")
-final class UninterruptibleChannel extends FileBaseDefault {
+sealed class UninterruptibleChannel extends FileBaseDefault {
 
 	private final FileChannel channel;
 
@@ -85,6 +86,10 @@ final class UninterruptibleChannel extends FileBaseDefault {
 		return this.channel;
 	}
 
+	@Nullable RandomAccessFile plain() {
+		return this.plain;
+	}
+
 	private <T> T call(Operation<T> operation) throws IOException {
 		try {
 			return this.threads.callInAnyCase(() -> {
@@ -99,6 +104,25 @@ final class UninterruptibleChannel extends FileBaseDefault {
 		catch (UncheckedIOException ex) {
 			throw ex.getCause();
 		}
+	}
+
+	/** The channel of a file that has no {@link OrderedChannel} to count its commits. */
+	static final class Unordered extends UninterruptibleChannel {
+
+		private final IntConsumer onWrite;
+
+		Unordered(FileChannel channel, @Nullable RandomAccessFile plain, CalmThreads threads, IntConsumer onWrite) {
+			super(channel, plain, threads);
+			this.onWrite = onWrite;
+		}
+
+		@Override
+		public int write(ByteBuffer bytes, long position) throws IOException {
+			int written = super.write(bytes, position);
+			this.onWrite.accept(written);
+			return written;
+		}
+
 	}
 
 	@FunctionalInterface

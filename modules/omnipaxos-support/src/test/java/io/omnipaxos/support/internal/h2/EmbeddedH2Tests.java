@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,6 +117,19 @@ class EmbeddedH2Tests {
 		}
 	}
 
+	/** H2 alone keeps about 40 MB for these commits. */
+	@Test
+	void aFileThatIsOnlyShieldedStaysSmall() throws Exception {
+		try (Connection connection = open(";WRITE_DELAY=0"); Statement sql = connection.createStatement()) {
+			EmbeddedH2.shield(connection);
+			sql.execute("create table orders as select 0 id, space(20000) note");
+			for (int i = 0; i < 1500; i++) {
+				sql.execute("update orders set id = id + 1");
+			}
+			assertThat(Files.size(this.directory.resolve("shop.mv.db"))).isLessThan(20_000_000);
+		}
+	}
+
 	/** That is how H2 analyses a table after a commit. */
 	@Test
 	void aBusySessionReadsAVersionThatItHasNotRegistered() throws Exception {
@@ -142,10 +156,11 @@ class EmbeddedH2Tests {
 	}
 
 	/** A writer counts up in all maps in turn, so at no moment is a later map ahead. */
-	@Test
-	void aCommitStoresAllMapsAsOfOneMoment() throws Exception {
+	@ParameterizedTest
+	@EnumSource
+	void aCommitStoresAllMapsAsOfOneMoment(Care care) throws Exception {
 		try (Connection connection = open("")) {
-			EmbeddedH2.protect(connection);
+			care.takeOf(connection);
 			MVStore store = storeOf(connection);
 			List<String> names = IntStream.range(0, 200).mapToObj((i) -> "counter" + i).toList();
 			List<MVMap<Integer, Long>> maps = names.stream().map(store::<Integer, Long>openMap).toList();
@@ -157,8 +172,9 @@ class EmbeddedH2Tests {
 		}
 	}
 
-	@Test
-	void aTransactionThatWasStoredDuringItsCommitIsCompleted() throws Exception {
+	@ParameterizedTest
+	@EnumSource
+	void aTransactionThatWasStoredDuringItsCommitIsCompleted(Care care) throws Exception {
 		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
 			EmbeddedH2.protect(connection);
 			sql.execute("create table orders (id int primary key)");
@@ -170,7 +186,7 @@ class EmbeddedH2Tests {
 					session.getDatabase().getMainSchema().getTableOrView(session, "ORDERS").getId());
 		}
 		try (Connection killed = open("shop-killed", ""); Statement sql = killed.createStatement()) {
-			EmbeddedH2.protect(killed);
+			care.takeOf(killed);
 			assertThat(sql.executeUpdate("delete from orders")).isEqualTo(2);
 		}
 	}
@@ -349,6 +365,21 @@ class EmbeddedH2Tests {
 			}
 			return name.startsWith(EmbeddedH2.class.getPackageName()) ? findClass(name)
 					: super.loadClass(name, resolve);
+		}
+
+	}
+
+	enum Care {
+
+		PROTECTED, SHIELDED;
+
+		void takeOf(Connection connection) throws SQLException {
+			if (this == PROTECTED) {
+				EmbeddedH2.protect(connection);
+			}
+			else {
+				EmbeddedH2.shield(connection);
+			}
 		}
 
 	}
