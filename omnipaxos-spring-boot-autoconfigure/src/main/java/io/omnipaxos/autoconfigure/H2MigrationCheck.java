@@ -1,9 +1,12 @@
 package io.omnipaxos.autoconfigure;
 
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -11,6 +14,7 @@ import javax.sql.DataSource;
 
 import io.omnipaxos.spring.event.Projection;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
+import io.omnipaxos.support.internal.h2.PoolUrl;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +25,8 @@ import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.beans.PropertyAccessor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -52,8 +58,8 @@ final class H2MigrationCheck implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
-		if (this.hasH2 && migratedBy(bean) instanceof DataSource dataSource && this.checked.add(dataSource)
-				&& hasProjections()) {
+		if (this.hasH2 && migratedBy(bean) instanceof DataSource dataSource && PoolUrl.mayBeEmbeddedH2(dataSource)
+				&& hasProjections() && !isIdle(bean) && this.checked.add(dataSource)) {
 			check(dataSource);
 		}
 		return bean;
@@ -67,6 +73,32 @@ final class H2MigrationCheck implements BeanPostProcessor {
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Spring Boot has an initializer even without scripts. A connection would create the
+	 * file and seal the pool before the application expects that.
+	 */
+	private static boolean isIdle(Object bean) {
+		if (read(bean, "settings.schemaLocations") instanceof List<?> schemas
+				&& read(bean, "settings.dataLocations") instanceof List<?> data) {
+			return "NEVER".equals(String.valueOf(read(bean, "settings.mode")))
+					|| Stream.concat(schemas.stream(), data.stream())
+						.noneMatch((location) -> mayExist(location.toString()));
+		}
+		return Boolean.FALSE.equals(read(bean, "enabled"));
+	}
+
+	private static boolean mayExist(String location) {
+		try {
+			return Stream
+				.of(new PathMatchingResourcePatternResolver().getResources(location.replaceFirst("^optional:", "")))
+				.anyMatch(Resource::exists);
+		}
+		catch (IOException ex) {
+			logger.debug("The initializer reports why {} can't be read", location, ex);
+			return true;
+		}
 	}
 
 	private static @Nullable Object read(Object bean, String path) {
@@ -88,7 +120,7 @@ final class H2MigrationCheck implements BeanPostProcessor {
 
 	private static void check(DataSource dataSource) {
 		try (Connection connection = connect(dataSource)) {
-			if (connection != null) {
+			if (connection != null && isConnected(connection)) {
 				EmbeddedH2.checkTableCopies(connection);
 			}
 		}
@@ -98,10 +130,19 @@ final class H2MigrationCheck implements BeanPostProcessor {
 	}
 
 	private static @Nullable Connection connect(DataSource dataSource) {
+		return unlessDown(dataSource::getConnection);
+	}
+
+	/** A lazy proxy only connects now, and one that routes may lack its tenant. */
+	private static boolean isConnected(Connection connection) {
+		return unlessDown(connection::getMetaData) != null;
+	}
+
+	private static <T> @Nullable T unlessDown(Callable<T> access) {
 		try {
-			return dataSource.getConnection();
+			return access.call();
 		}
-		catch (SQLException | RuntimeException ex) {
+		catch (Exception ex) {
 			logger.debug("The database can't be checked, and its first use reports why", ex);
 			return null;
 		}

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import io.omnipaxos.support.internal.h2.OpenFile;
+import io.omnipaxos.support.internal.h2.PoolUrl;
 import io.omnipaxos.support.internal.shared.DatabaseKind;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.jspecify.annotations.Nullable;
@@ -82,14 +83,14 @@ final class H2Commits {
 	/** Syncs what the code of a plain step may have committed. */
 	void syncChanges() {
 		try {
-			if (!this.searched) {
+			if (!this.searched && PoolUrl.mayBeEmbeddedH2(Objects.requireNonNull(this.jdbc.getDataSource()))) {
 				findFile();
 			}
 		}
 		catch (RuntimeException ex) {
-			this.searched = true;
 			logger.debug("A step may not need the database. The relay looks for it again, and reports a failure", ex);
 		}
+		this.searched = true;
 		OpenFile known = this.file;
 		if (known != null && known.hasChanged()) {
 			calmly(known::sync);

@@ -3,6 +3,9 @@ package io.omnipaxos.spring.work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -71,6 +74,22 @@ class H2CommitsTests {
 		this.tables.commits().syncChanges();
 
 		assertThat(invoicesAfterKill()).isOne();
+	}
+
+	@Test
+	void aPlainStepAsksAnotherDatabaseForNoConnection() {
+		List<String> asked = new ArrayList<>();
+		new H2Commits(new JdbcTemplate(new DriverManagerDataSource("jdbc:postgresql://127.0.0.1/shop") {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				asked.add(getUrl());
+				throw new SQLException("The database is down");
+			}
+
+		})).syncChanges();
+
+		assertThat(asked).isEmpty();
 	}
 
 	@Test

@@ -2,7 +2,6 @@ package io.omnipaxos.storage.jdbc;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -23,6 +22,7 @@ import javax.sql.DataSource;
 
 import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.support.internal.h2.H2File;
+import io.omnipaxos.support.internal.h2.PoolUrl;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.Driver;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,6 @@ public final class H2Recovery {
 	 * Other file systems of H2, databases in memory, and remote databases have a prefix.
 	 */
 	private static final Pattern FILE_URL = Pattern.compile("jdbc:h2:(?:file:)?(~/)?((?!\\w{2,}:)[^;]+)(?:;.*)?");
-
-	private static final Set<String> URL_GETTERS = Set.of("getJdbcUrl", "getUrl", "getURL");
 
 	/**
 	 * Files that were in use by this process. They have to stay open: closing any channel
@@ -83,7 +81,7 @@ public final class H2Recovery {
 	 * the common pools, or its target like Spring's wrappers
 	 */
 	public static void findLastCommits(DataSource dataSource) {
-		String url = urlOf(dataSource);
+		String url = PoolUrl.of(dataSource);
 		if (url != null) {
 			findLastCommits(url);
 			replaceDriver(dataSource, url);
@@ -112,7 +110,7 @@ public final class H2Recovery {
 	 * @param dataSource data source of the database
 	 */
 	public static void findLastCommitsOnly(DataSource dataSource) {
-		String url = urlOf(dataSource);
+		String url = PoolUrl.of(dataSource);
 		if (url != null && fileOf(url) != null) {
 			findLastCommits(url, Repeat.NEVER);
 		}
@@ -125,7 +123,7 @@ public final class H2Recovery {
 	 */
 	public static void findLastCommitsOfCandidate(DataSource dataSource) {
 		findLastCommits(dataSource);
-		String url = urlOf(dataSource);
+		String url = PoolUrl.of(dataSource);
 		if (url != null && fileOf(url) != null) {
 			candidates.add(url);
 		}
@@ -140,7 +138,7 @@ public final class H2Recovery {
 	 * then.
 	 */
 	static void findLastCommitsOnce(DataSource dataSource) {
-		String url = urlOf(dataSource);
+		String url = PoolUrl.of(dataSource);
 		if (url != null) {
 			findLastCommits(url, Repeat.NEVER);
 			replaceDriver(dataSource, url);
@@ -261,7 +259,7 @@ public final class H2Recovery {
 			return;
 		}
 		candidates.remove(url);
-		DataSource pool = unwrapped(dataSource);
+		DataSource pool = PoolUrl.unwrapped(dataSource);
 		try {
 			Class<?> type = pool.getClass();
 			Object driver = type.getMethod("getDriverClassName").invoke(pool);
@@ -273,32 +271,6 @@ public final class H2Recovery {
 		}
 		catch (ReflectiveOperationException | LinkageError ex) {
 			logger.debug("{} keeps its present driver", pool, ex);
-		}
-	}
-
-	static @Nullable String urlOf(DataSource dataSource) {
-		DataSource pool = unwrapped(dataSource);
-		for (Method method : pool.getClass().getMethods()) {
-			if (URL_GETTERS.contains(method.getName()) && method.getParameterCount() == 0) {
-				try {
-					return (String) method.invoke(pool);
-				}
-				catch (ReflectiveOperationException | ClassCastException ex) {
-					logger.debug("{} does not provide its URL", dataSource, ex);
-				}
-			}
-		}
-		return null;
-	}
-
-	/** JDBC's {@code unwrap} would need the type of the pool. */
-	private static DataSource unwrapped(DataSource dataSource) {
-		try {
-			Object target = dataSource.getClass().getMethod("getTargetDataSource").invoke(dataSource);
-			return (target instanceof DataSource wrapped) ? unwrapped(wrapped) : dataSource;
-		}
-		catch (ReflectiveOperationException ex) {
-			return dataSource;
 		}
 	}
 

@@ -20,6 +20,7 @@ import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
+import io.omnipaxos.support.internal.h2.PoolUrl;
 import io.omnipaxos.support.internal.shared.Schema;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +119,7 @@ public final class JdbcNodeData implements NodeData {
 
 	/** Returns the file of a data source, without a connection, if that is known. */
 	public static Optional<Path> fileOf(DataSource dataSource) {
-		return Optional.ofNullable(H2Recovery.urlOf(dataSource)).map(H2Recovery::fileOf);
+		return Optional.ofNullable(PoolUrl.of(dataSource)).map(H2Recovery::fileOf);
 	}
 
 	private boolean createTables(Connection connection) throws SQLException {

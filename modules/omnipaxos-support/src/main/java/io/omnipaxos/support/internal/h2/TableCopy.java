@@ -36,9 +36,10 @@ final class TableCopy {
 	private static final Logger logger = LoggerFactory.getLogger(TableCopy.class);
 
 	/**
-	 * The first number counts the sessions since the start, so a year there is a user's.
+	 * The numbers count the sessions and the copies since the start, so a name with a
+	 * year or a date is a user's.
 	 */
-	private static final Pattern NAME = Pattern.compile("(.+)_COPY_[1-9]\\d{0,2}_(?:0|[1-9]\\d*)");
+	private static final Pattern NAME = Pattern.compile("(.+)_COPY_[1-9]\\d{0,2}_(?:0|[1-9]\\d{0,2})");
 
 	private static final String STALE = "Stale copy from an interrupted ALTER TABLE";
 

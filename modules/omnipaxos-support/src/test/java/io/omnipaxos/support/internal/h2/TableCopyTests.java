@@ -70,7 +70,8 @@ class TableCopyTests {
 
 	@Test
 	void aDatedCopyOfAUserStopsNoStart() throws Exception {
-		run("shop", TABLES + "alter table orders rename to orders_copy_2026_11");
+		run("shop", TABLES
+				+ "alter table orders rename to orders_copy_2026_11; create table prices_copy_12_2026 as select 1 id");
 		assertThatNoException().isThrownBy(() -> start("shop"));
 	}
 
