@@ -99,6 +99,13 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<!-- The compiler warns without the annotations that Hibernate's classes have. -->
+			<groupId>org.checkerframework</groupId>
+			<artifactId>checker-qual</artifactId>
+			<version>${checker-qual.version}</version>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-orm</artifactId>
 			<optional>true</optional>

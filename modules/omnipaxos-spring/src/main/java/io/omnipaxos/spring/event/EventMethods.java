@@ -171,7 +171,7 @@ final class EventMethods {
 		for (int i = 0; i < calls.size(); i++) {
 			Call call = calls.get(i);
 			if (i > 0 && call.first() > calls.get(i - 1).last()) {
-				needed = needed || (PersistenceContexts.holdEntities() && callbacks() > callbacks);
+				needed = needed || (PersistenceContexts.holdEntitiesOrProxies() && callbacks() > callbacks);
 				if (divisible && (needed || !progress.goesOn(call.first()))) {
 					return i;
 				}
@@ -180,7 +180,7 @@ final class EventMethods {
 				}
 			}
 			if (!divisible) {
-				progress.check(call.first());
+				progress.checkPatience();
 			}
 			progress.at(call.first());
 			call.method().call(call.argument());

@@ -40,11 +40,9 @@ final class Progress {
 		this.furthest.accumulateAndGet(index, Math::max);
 	}
 
-	/** Throws a {@link CancellationException} unless the batch {@link #goesOn}. */
-	void check(long index) {
-		if (!goesOn(index)) {
-			throw stopped();
-		}
+	/** Throws a {@link CancellationException} once no batch may continue any more. */
+	void checkPatience() {
+		check(PATIENCE);
 	}
 
 	/** Returns whether a stop leaves time for the commands from an index on. */
@@ -83,14 +81,14 @@ final class Progress {
 
 	/** Throws a {@link CancellationException} once that moment is over. */
 	void checkRunning() {
-		Long stop = this.stoppedAt;
-		if (stop != null && System.nanoTime() - stop > GRACE.toNanos()) {
-			throw stopped();
-		}
+		check(GRACE);
 	}
 
-	private static CancellationException stopped() {
-		return new CancellationException("The projection has stopped");
+	private void check(Duration limit) {
+		Long stop = this.stoppedAt;
+		if (stop != null && System.nanoTime() - stop > limit.toNanos()) {
+			throw new CancellationException("The projection has stopped");
+		}
 	}
 
 	private record Batch(long first, long last, long beganNanos) {

@@ -397,7 +397,9 @@ final class Projector {
 			if (wanted.isEmpty()) {
 				return;
 			}
-			this.progress.check(wanted.get(0).index());
+			if (!this.progress.goesOn(wanted.get(0).index())) {
+				this.progress.checkRunning();
+			}
 			this.progress.at(wanted.get(0).index());
 			if (this.standby.waitsFor(wanted.get(0).index())) {
 				this.position = null;

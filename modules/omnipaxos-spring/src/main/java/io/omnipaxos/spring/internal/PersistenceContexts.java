@@ -9,6 +9,7 @@ import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.CollectionUtils;
 
 /** The JPA persistence contexts of the current thread, if the application has JPA. */
 public final class PersistenceContexts {
@@ -24,6 +25,11 @@ public final class PersistenceContexts {
 	/** Returns whether a query may be answered with an entity that was loaded before. */
 	public static boolean holdEntities() {
 		return JPA && Jpa.delegates().anyMatch((context) -> !HIBERNATE || Hibernate.holdsEntities(context));
+	}
+
+	/** Returns whether {@link #flushAndClear} would detach anything. */
+	public static boolean holdEntitiesOrProxies() {
+		return JPA && Jpa.delegates().anyMatch((context) -> !HIBERNATE || Hibernate.holdsAnything(context));
 	}
 
 	/**
@@ -75,6 +81,11 @@ public final class PersistenceContexts {
 
 		static boolean holdsEntities(Object context) {
 			return !(context instanceof SessionImplementor session) || session.getStatistics().getEntityCount() > 0;
+		}
+
+		static boolean holdsAnything(Object context) {
+			return !(context instanceof SessionImplementor session)
+					|| !CollectionUtils.isEmpty(session.getPersistenceContextInternal().getEntityHoldersByKey());
 		}
 
 		static void releaseConnection(Object context) {

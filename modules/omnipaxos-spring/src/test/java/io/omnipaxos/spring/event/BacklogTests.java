@@ -25,6 +25,8 @@ import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -102,12 +104,13 @@ class BacklogTests {
 		assertThat(this.jdbc.queryForList("SELECT * FROM omnipaxos_skipped_event")).isEmpty();
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(classes = { Slow.class, SlowWithList.class })
 	@Tag("full")
-	void aStopLetsABatchOfSomeSecondsEnd() {
+	void aStopLetsABatchOfSomeSecondsEnd(Class<? extends Slow> projection) {
 		append(IntStream.range(0, 150).toArray());
-		try (ProjectingApplication application = start(Slow.class)) {
-			await().until(() -> application.bean(Slow.class).calls.get() > 0);
+		try (ProjectingApplication application = start(projection)) {
+			await().until(() -> application.bean(projection).calls.get() > 0);
 		}
 		assertThat(position()).isEqualTo(150);
 	}
@@ -123,6 +126,17 @@ class BacklogTests {
 					"complete", "complete");
 			assertThat(application.bean(Completing.class).calls).containsExactly(1, 2, 3);
 			assertThat(position()).isEqualTo(3);
+		}
+	}
+
+	@Test
+	@Tag("full")
+	void aCallbackBeforeTheCommitStillHasTheProxyOfItsEntry() {
+		append(1, 2, 3);
+		try (ProjectingApplication application = start(JpaProjectionTests.Factory.class,
+				JpaProjectionTests.Manager.class, Referring.class)) {
+			application.bean(Projections.class).catchUp("backlog", Patience.LIMIT);
+			assertThat(application.bean(Referring.class).attached).containsExactly(true, true, true);
 		}
 	}
 
@@ -210,6 +224,32 @@ class BacklogTests {
 	}
 
 	@Projection(name = "backlog")
+	static class Referring {
+
+		final List<Boolean> attached = new CopyOnWriteArrayList<>();
+
+		private final EntityManager entities;
+
+		Referring(EntityManagerFactory factory) {
+			this.entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
+		}
+
+		@OnEvents
+		void on(Order order) {
+			Ticket ticket = this.entities.getReference(Ticket.class, "ticket " + order.count());
+			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+				@Override
+				public void beforeCommit(boolean readOnly) {
+					Referring.this.attached.add(Referring.this.entities.contains(ticket));
+				}
+
+			});
+		}
+
+	}
+
+	@Projection(name = "backlog")
 	static class TwoMethods {
 
 		final List<Integer> calls = new CopyOnWriteArrayList<>();
@@ -255,6 +295,15 @@ class BacklogTests {
 			this.thread.set(Thread.currentThread());
 			this.calls.incrementAndGet();
 			LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+		}
+
+	}
+
+	@Projection(name = "backlog")
+	static class SlowWithList extends Slow {
+
+		@OnEvents
+		void all(List<Order> orders) {
 		}
 
 	}
