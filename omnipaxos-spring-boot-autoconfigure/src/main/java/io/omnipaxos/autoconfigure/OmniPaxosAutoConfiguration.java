@@ -25,7 +25,6 @@ import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
-import io.omnipaxos.node.internal.inspect.PlainLogs;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.support.internal.threads.DaemonThread;
@@ -37,7 +36,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
-import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -195,14 +193,7 @@ public final class OmniPaxosAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node, Ticks ticks, ObjectProvider<Replicated<?>> states,
-			ObjectProvider<ApplicationArguments> arguments, Environment environment) {
-		// Only a context that SpringApplication runs has arguments, and says when it is
-		// ready.
-		if (arguments.stream().findAny().isPresent()) {
-			boolean lazy = environment.getProperty("spring.main.lazy-initialization", Boolean.class, false);
-			node.logs().forEach((log) -> PlainLogs.awaitApplication(log, lazy));
-		}
+	ProgressWatch omniPaxosProgressWatch(OmniPaxosNode node, Ticks ticks, ObjectProvider<Replicated<?>> states) {
 		return new ProgressWatch(node, ticks.scheduler(), states.stream().toList());
 	}
 

@@ -98,9 +98,10 @@ public final class FollowOptions {
 	 * expire, even after the subscription has ended, and an operator's trim is refused. A
 	 * snapshotter still compacts the log, because its snapshot stands for the history.
 	 * <p>
-	 * The declaration is not stored, so every node has to make it at each start. With
-	 * Spring Boot, follow before the application is ready, for which expiry waits up to
-	 * five minutes. Otherwise, follow before the node starts.
+	 * The declaration is not stored, so every node has to make it before its log starts.
+	 * With Spring Boot, follow in the constructor of a bean that is not lazy. The first
+	 * such call of {@code follow} or {@code watch} throws an
+	 * {@link IllegalStateException} if it comes later.
 	 */
 	public FollowOptions keepingHistory() {
 		return new FollowOptions(this.name, this.pauses, this.attempts, this.keepingEntries, true, this.purpose);

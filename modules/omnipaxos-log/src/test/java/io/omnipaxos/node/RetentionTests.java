@@ -3,13 +3,13 @@ package io.omnipaxos.node;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.test.internal.Patience;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -26,6 +26,16 @@ class RetentionTests {
 
 	private static TestCluster retaining(int size) {
 		return TestCluster.of(size).building((builder) -> builder.retain("texts", RETAINED));
+	}
+
+	private static Consumer<OmniPaxosNode> keepingHistoryAt(NodeId pid) {
+		return (node) -> {
+			if (node.config().server().pid().equals(pid)) {
+				node.log(TestCluster.TEXTS)
+					.watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory())
+					.close();
+			}
+		};
 	}
 
 	@Test
@@ -58,8 +68,7 @@ class RetentionTests {
 
 	@Test
 	void aNodeKeepsTheHistoryForItsListenerEvenIfAnotherOrdersASnapshot() {
-		try (TestCluster cluster = retaining(2).start()) {
-			cluster.log(N2).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory()).close();
+		try (TestCluster cluster = retaining(2).preparing(keepingHistoryAt(N2)).start()) {
 			append(cluster.log(N1), 300);
 			resultOf(cluster.log(N2).readBarrier());
 			resultOf(cluster.log(N1).snapshot(false));
@@ -68,28 +77,23 @@ class RetentionTests {
 	}
 
 	@Test
-	@Tag("full")
-	void theHistoryOutlastsARestartAndExpiresIfNoListenerAsksAgain() {
-		try (TestCluster cluster = retaining(1).start()) {
-			cluster.log(N1).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
+	void theHistoryExpiresAfterARestartWithoutItsListener() {
+		try (TestCluster cluster = retaining(1).preparing(keepingHistoryAt(N1)).start()) {
 			append(cluster.log(N1), 300);
 			cluster.kill(N1);
-			long restart = System.nanoTime();
-			cluster.start(N1);
+			cluster.preparing(keepingHistoryAt(N2)).start(N1);
 			await().until(() -> cluster.log(N1).indexes().compacted() > 0);
-			assertThat(Duration.ofNanos(System.nanoTime() - restart)).isGreaterThan(cluster.node(N1).tolerance());
 		}
 	}
 
 	/** The writer of a shared directory is such a server. */
 	@Test
 	void anotherServerInTheSameProcessKeepsTheHistoryToo() {
-		try (TestCluster cluster = retaining(1).start();
+		try (TestCluster cluster = retaining(1).preparing(keepingHistoryAt(N1)).start();
 				OmniPaxosNode writer = cluster.node(N1)
 					.another(cluster.node(N1).config())
 					.storage(new MemoryStorageFactory())
 					.build()) {
-			cluster.log(N1).watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
 			writer.start();
 			ReplicatedLog<String> log = writer.log(TestCluster.TEXTS);
 			append(log, 300);
@@ -100,9 +104,8 @@ class RetentionTests {
 
 	@Test
 	void noSnapshotTakesTheRetainedEntries() {
-		try (TestCluster cluster = retaining(1).with(TextSnapshotter.type()).start()) {
+		try (TestCluster cluster = retaining(1).with(TextSnapshotter.type()).preparing(keepingHistoryAt(N1)).start()) {
 			ReplicatedLog<String> log = cluster.log(N1);
-			log.watch("", new RecordingWatcher(), FollowOptions.DEFAULT.keepingHistory());
 			resultOf(log.snapshot(false));
 			append(log, 300);
 			await().until(() -> log.indexes().compacted() > 0);

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
@@ -39,6 +40,9 @@ public final class TestCluster implements AutoCloseable {
 	private EntryType<String> type = TEXTS;
 
 	private UnaryOperator<ServerConfig> settings = UnaryOperator.identity();
+
+	private Consumer<OmniPaxosNode> preparation = (node) -> {
+	};
 
 	private NodeListener listener = new NodeListener() {
 	};
@@ -97,6 +101,12 @@ public final class TestCluster implements AutoCloseable {
 		return this;
 	}
 
+	/** Gets each node before its start. */
+	public TestCluster preparing(Consumer<OmniPaxosNode> more) {
+		this.preparation = more;
+		return this;
+	}
+
 	public TestCluster start() {
 		this.config.nodes().forEach(this::start);
 		return this;
@@ -105,6 +115,7 @@ public final class TestCluster implements AutoCloseable {
 	public OmniPaxosNode start(NodeId pid) {
 		OmniPaxosNode node = build(pid);
 		this.nodes.put(pid, node);
+		this.preparation.accept(node);
 		node.start();
 		return started(node);
 	}

@@ -26,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /** What a retention does to a store that reads the log from index 0. */
@@ -52,74 +53,37 @@ class KeptHistoryTests {
 	}
 
 	@Test
-	void theHistoryIsKeptUntilAStartEndsWithoutAListenerThatAsksForIt() {
-		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
-		try (ConfigurableApplicationContext context = run((log) -> {
-			assertStaysComplete(log);
-			followAndFill(log, STORE.keepingHistory());
-		})) {
-			assertStaysComplete(logOf(context));
+	void theHistoryIsKeptUntilAStartHasNoListenerThatAsksForIt() {
+		run(KeptHistoryTests::fill, Store.class).close();
+		try (ConfigurableApplicationContext context = run(KeptHistoryTests::assertStaysComplete, Store.class)) {
 			awaitWarning(context, "The listener store needs the whole history, so no entries expire");
 		}
-		try (ConfigurableApplicationContext context = run(KeptHistoryTests::assertStaysComplete)) {
-			await().until(() -> logOf(context).indexes().compacted() > 0);
-		}
+		run((log) -> await().until(() -> log.indexes().compacted() > 0)).close();
 	}
 
 	@Test
-	void whatIsLeftAfterAnExpiryIsKeptAcrossARestart() {
+	void aStoreThatAsksAfterTheStartIsRefused() {
+		run((log) -> assertThatIllegalStateException().isThrownBy(() -> followAndFill(log, STORE.keepingHistory()))
+			.withMessageContaining("@Lazy(false)")).close();
+	}
+
+	@Test
+	void aStoreThatHasAskedInTimeMayFollowAgain() {
 		run((log) -> {
-			followAndFill(log, STORE);
-			await().until(() -> log.indexes().compacted() > 0);
 			followAndFill(log, STORE.keepingHistory());
-		}).close();
-		run((log) -> {
-			log.readBarrier().join();
-			await().during(Duration.ofSeconds(2)).until(() -> log.indexes().compacted() <= 300);
-		}).close();
-	}
-
-	@Test
-	void aJobThatExitsWithItsRunnerLeavesOnlyTheRetainedEntries() {
-		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
-		run((log) -> log.append("a").join(), "spring.main.lazy-initialization=true").close();
-		run((log) -> assertThat(log.indexes().compacted()).isEqualTo(251)).close();
-	}
-
-	@Test
-	void aProcessThatEndsEarlyWithoutAnAppendKeepsTheHistory() {
-		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
-		run(ReplicatedLog::name, "spring.main.lazy-initialization=true").close();
-		run((log) -> assertThat(log.indexes().compacted()).isZero()).close();
-	}
-
-	@Test
-	void aSnapshotThatIsAskedForDoesNotWaitForTheEndOfTheStart() {
-		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
-		run((log) -> {
-			log.readBarrier().join();
-			log.snapshot(true).join();
-			assertThat(log.indexes().compacted()).isEqualTo(250);
-		}).close();
-	}
-
-	@Test
-	void aLazyStoreGetsTimeAndAWarning() {
-		run((log) -> followAndFill(log, STORE.keepingHistory())).close();
-		try (ConfigurableApplicationContext context = run(ReplicatedLog::name,
-				"spring.main.lazy-initialization=true")) {
-			assertStaysComplete(logOf(context));
-			followAndFill(logOf(context), STORE.keepingHistory());
-			awaitWarning(context, "@Lazy(false)");
-		}
+			assertStaysComplete(log);
+		}, Store.class).close();
 	}
 
 	private static void followAndFill(ReplicatedLog<String> log, FollowOptions options) {
 		log.follow(0, (entry) -> assertThat(entry).isNotNull(), options);
+		fill(log);
+	}
+
+	private static void fill(ReplicatedLog<String> log) {
 		log.appendAll(Collections.nCopies(300, "a")).join();
 	}
 
-	/** The wait is longer than the one that a program without Spring Boot gets. */
 	private static void assertStaysComplete(ReplicatedLog<String> log) {
 		assertThat(log.readBarrier().join()).isGreaterThanOrEqualTo(300);
 		await().during(Duration.ofSeconds(2)).until(() -> log.indexes().compacted() == 0);
@@ -136,14 +100,22 @@ class KeptHistoryTests {
 		return context.getBean(OmniPaxosNode.class).log(WORDS);
 	}
 
-	private ConfigurableApplicationContext run(Consumer<ReplicatedLog<String>> runner, String... properties) {
+	private ConfigurableApplicationContext run(Consumer<ReplicatedLog<String>> runner, Class<?>... beans) {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties(properties)
+			.sources(beans)
 			.initializers((context) -> context.getBeanFactory()
 				.registerSingleton("runner", (ApplicationRunner) (unused) -> runner.accept(logOf(context))))
 			.run("--omnipaxos.server.pid=1", "--omnipaxos.cluster.nodes=1", "--omnipaxos.storage.type=file",
 					"--omnipaxos.storage.file.path=" + this.directory, "--omnipaxos.election-timeout=200ms",
 					"--omnipaxos.retain.words=50");
+	}
+
+	static class Store {
+
+		Store(OmniPaxosNode node) {
+			node.log(WORDS).follow(0, (entry) -> assertThat(entry).isNotNull(), STORE.keepingHistory());
+		}
+
 	}
 
 	@EnableAutoConfiguration

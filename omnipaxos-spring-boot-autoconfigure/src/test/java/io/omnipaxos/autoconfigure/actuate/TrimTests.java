@@ -79,15 +79,23 @@ class TrimTests {
 	}
 
 	@Test
-	void aLaterListenerKeepsEntriesUntilItIsClosedUnlessItNeedsTheHistory() {
+	void aLaterListenerKeepsEntriesUntilItIsClosed() {
 		ReplicatedLog<String> log = startWith(PLAIN);
 		new NodeHealth(this.node).includeNewListeners();
 		Subscription export = log.follow(0, TrimTests::ignore);
 		assertRefused(log, "from index 0");
 		export.close();
 		await().until(() -> trim(log, 1).getStatus() == 200);
+	}
 
-		log.follow(0, TrimTests::ignore, FollowOptions.DEFAULT.keepingHistory()).close();
+	@Test
+	void aListenerThatNeedsTheHistoryAlsoKeepsItOnceItIsClosed() {
+		this.node.stop(Duration.ZERO);
+		this.node = build(PLAIN);
+		ReplicatedLog<String> log = this.node.log(PLAIN);
+		log.follow(0, TrimTests::ignore, FollowOptions.DEFAULT.inBackground().keepingHistory()).close();
+		this.node.start();
+		assertThat(log.appendAll(List.of("a", "b"))).succeedsWithin(Patience.LIMIT);
 		assertRefused(log, "needs the whole history");
 	}
 

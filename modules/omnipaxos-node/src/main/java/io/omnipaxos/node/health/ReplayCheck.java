@@ -131,7 +131,7 @@ final class ReplayCheck {
 			if (state.condition() == SubscriptionStatus.Condition.FAILED || hangs(state)) {
 				return HealthCode.STATE_FAILED
 					.with("The listener %s is the state of this node, and %s".formatted(state.name(), state.reason()))
-					.and("After a failure, follow again from that index under the same name, or close the subscription")
+					.and("To recover from a failure, close the subscription, and follow again with FollowOptions.asState()")
 					.and(EXEMPTION);
 			}
 		}

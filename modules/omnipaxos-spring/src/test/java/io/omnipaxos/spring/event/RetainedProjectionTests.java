@@ -66,6 +66,17 @@ class RetainedProjectionTests {
 	}
 
 	@Test
+	void theNodeKeepsTheNextEntriesOfAProjectionThatHasStopped() {
+		try (ProjectingApplication application = start(EntryType.of(Order.class), Rows.class)) {
+			order(application, 0, 5);
+			application.bean(Projections.class).catchUp("rows", Patience.LIMIT);
+			application.bean(Projections.class).stop();
+			order(application, 5, KEPT / 2);
+			await().during(Duration.ofMillis(500)).until(() -> application.orders().indexes().compacted() <= 5);
+		}
+	}
+
+	@Test
 	void aBacklogIsKeptWhileThePositionIsUnreadableAfterARestart() {
 		try (ProjectingApplication restarted = restartWithoutPositions()) {
 			assertKeepsBacklog(restarted, KEPT);

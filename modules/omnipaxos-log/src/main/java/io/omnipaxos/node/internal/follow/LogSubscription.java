@@ -420,6 +420,10 @@ public final class LogSubscription<T> implements Subscription, DecidedTap {
 		return this.listener.name();
 	}
 
+	boolean hasCheckpoint() {
+		return this.profile.checkpoint() != null;
+	}
+
 	long from() {
 		return this.from;
 	}

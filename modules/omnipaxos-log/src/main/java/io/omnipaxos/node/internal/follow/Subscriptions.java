@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
@@ -44,6 +45,12 @@ public final class Subscriptions<T> {
 	/** The latest ones by their identity, without a reference to the listener. */
 	private final Map<Object, ListenerReport> failed = Collections.synchronizedMap(new LinkedHashMap<>());
 
+	/**
+	 * The latest subscription of each projection. Its entries are also kept once it is
+	 * closed, because the node runs on while the application stops.
+	 */
+	private final Map<String, LogSubscription<T>> projections = new ConcurrentHashMap<>();
+
 	/** Number of backups that are reading the log. */
 	private final AtomicInteger copies = new AtomicInteger();
 
@@ -72,8 +79,6 @@ public final class Subscriptions<T> {
 	private volatile @Nullable String keepingHistory;
 
 	private volatile @Nullable String replayingState;
-
-	private volatile boolean historyKeptLate;
 
 	/** Tells whether its caller is setting up a lasting part of the application. */
 	private volatile BooleanSupplier settingUp = () -> false;
@@ -106,13 +111,15 @@ public final class Subscriptions<T> {
 		Standing standing = profile.standing(from, Thread.currentThread() == this.main, this.ready, this.settingUp);
 		LogSubscription<T> subscription = new LogSubscription<>(log, from, profile, standing, this.shared);
 		if (this.keepingHistory == null && options.isKeepingHistory()) {
-			this.historyKeptLate = this.ready;
 			this.keepingHistory = subscription.name();
 		}
 		if (this.replayingState == null && subscription.standing() == Standing.STATE && subscription.replays()) {
 			this.replayingState = subscription.name();
 		}
 		this.open.add(subscription);
+		if (subscription.hasCheckpoint()) {
+			this.projections.put(subscription.name(), subscription);
+		}
 		if (subscription.followsState()) {
 			this.followersOfState.add(subscription);
 		}
@@ -124,10 +131,6 @@ public final class Subscriptions<T> {
 	/** The application has finished its start. */
 	public void applicationReady() {
 		this.ready = true;
-	}
-
-	public boolean isApplicationReady() {
-		return this.ready;
 	}
 
 	/** Counts a listener as the application's own if a condition holds on its caller. */
@@ -151,11 +154,6 @@ public final class Subscriptions<T> {
 	/** Returns the name of a listener that has asked for the history, or {@code null}. */
 	public @Nullable String keepingHistory() {
 		return this.keepingHistory;
-	}
-
-	/** Returns whether that listener was only added after the application was ready. */
-	public boolean isHistoryKeptLate() {
-		return this.historyKeptLate;
 	}
 
 	/**
@@ -265,6 +263,9 @@ public final class Subscriptions<T> {
 	public long keptFrom(long decided, long limit) {
 		long first = (this.copies.get() > 0) ? 0 : Long.MAX_VALUE;
 		for (LogSubscription<T> subscription : this.open) {
+			first = Math.min(first, subscription.keptFrom(decided, limit));
+		}
+		for (LogSubscription<T> subscription : this.projections.values()) {
 			first = Math.min(first, subscription.keptFrom(decided, limit));
 		}
 		return first;

@@ -119,11 +119,6 @@ public final class DefaultReplicatedLog<T>
 		this.life.expiry = (this.type.snapshots() == null) ? new ExpiryGuard(retention, this.subscriptions) : null;
 	}
 
-	/** Lets expiry wait for the listeners of an application that is starting. */
-	public void awaitApplication(boolean lazy) {
-		expiry().ifPresent((guard) -> guard.awaitApplication(lazy));
-	}
-
 	/** Returns how the retention conflicts with a listener, if it does. */
 	public Optional<String> retentionWarning() {
 		return expiry().map(ExpiryGuard::warning);
@@ -134,11 +129,7 @@ public final class DefaultReplicatedLog<T>
 	}
 
 	boolean holdsExpiry() {
-		return expiry().filter((guard) -> guard.holds(indexes(), status().full())).isPresent();
-	}
-
-	boolean isExpiryOverdue() {
-		return expiry().filter((guard) -> guard.isOverdue(indexes())).isPresent();
+		return expiry().filter(ExpiryGuard::holds).isPresent();
 	}
 
 	/** Returns the retention of the log, if it has one. */
@@ -176,7 +167,6 @@ public final class DefaultReplicatedLog<T>
 		}
 		this.life.releases = (this.participants instanceof Release.Source own) ? own : peers;
 		this.gate.starting(starting);
-		expiry().ifPresent((guard) -> guard.starting(starting.view()));
 		Retention retention = retention();
 		if (retention != null) {
 			starting.compactions()
@@ -223,14 +213,12 @@ public final class DefaultReplicatedLog<T>
 	@Override
 	public CompletableFuture<Appended> append(T entry) {
 		Payload payload = encode(entry);
-		expiry().ifPresent((guard) -> guard.appending(1));
 		return ask(refusal(), (running) -> running.appends().append(payload));
 	}
 
 	@Override
 	public CompletableFuture<List<Appended>> appendAll(List<T> entries) {
 		List<Payload> payloads = entries.stream().map(this::encode).toList();
-		expiry().ifPresent((guard) -> guard.appending(payloads.size()));
 		return ask(refusal(), (running) -> running.appends().appendAll(payloads));
 	}
 
@@ -350,6 +338,13 @@ public final class DefaultReplicatedLog<T>
 		}
 		FollowedLog<T> log = new FollowedLog<>(name(), this.mapper, this::readBarrier, this::ended, this.threads);
 		synchronized (this.life) {
+			if (options.isKeepingHistory() && replica() != null && this.subscriptions.keepingHistory() == null) {
+				throw new IllegalStateException(
+						("Log %s has already started, so entries could expire at each start before a listener with keepingHistory() is added."
+								+ " Follow in the constructor of a bean. If that bean is lazy, give it @Lazy(false)."
+								+ " Without Spring Boot, follow before you start the node")
+							.formatted(name()));
+			}
 			LogSubscription<T> subscription = this.subscriptions.add(log, from, listener, options);
 			begin(subscription);
 			expiry().ifPresent(ExpiryGuard::warnOnce);
@@ -480,19 +475,12 @@ public final class DefaultReplicatedLog<T>
 
 	@Override
 	public CompletableFuture<Void> snapshot(long index, boolean localOnly) {
-		return compact(index, localOnly);
+		return ask((running) -> running.compactions().snapshot(index, localOnly));
 	}
 
 	@Override
 	public CompletableFuture<Void> snapshot(boolean localOnly) {
-		return compact(null, localOnly);
-	}
-
-	private CompletableFuture<Void> compact(@Nullable Long index, boolean localOnly) {
-		return ask((running) -> {
-			expiry().ifPresent(ExpiryGuard::endWait);
-			return running.compactions().snapshot(index, localOnly);
-		});
+		return ask((running) -> running.compactions().snapshot(null, localOnly));
 	}
 
 	/** Returns what refuses requests to this log. */

@@ -1,12 +1,8 @@
 package io.omnipaxos.node.internal.server;
 
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.LongAdder;
 
-import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.node.internal.follow.Subscriptions;
-import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.Retention;
 import io.omnipaxos.support.internal.text.LogLines;
 import org.jspecify.annotations.Nullable;
@@ -22,82 +18,20 @@ final class ExpiryGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(ExpiryGuard.class);
 
-	/** An application that works in a runner never becomes ready. */
-	private static final Duration LONGEST_START = Duration.ofMinutes(5);
-
 	private final Retention retention;
 
 	private final Subscriptions<?> subscriptions;
 
-	private final LongAdder ownEntries = new LongAdder();
-
 	private final AtomicBoolean warned = new AtomicBoolean();
-
-	private volatile boolean awaitsApplication;
-
-	private volatile boolean lazy;
-
-	/** When the wait for listeners ends, or {@code null} before the log has started. */
-	private volatile @Nullable Long deadlineNanos;
 
 	ExpiryGuard(Retention retention, Subscriptions<?> subscriptions) {
 		this.retention = retention;
 		this.subscriptions = subscriptions;
 	}
 
-	/**
-	 * Announces, before the log starts, that the application will say when it is ready.
-	 * @param lazy whether it only creates its parts afterwards, at their first use
-	 */
-	void awaitApplication(boolean lazy) {
-		this.lazy = lazy;
-		this.awaitsApplication = true;
-	}
-
-	/**
-	 * A program without such a signal gets a moment to follow a log that it had stored.
-	 */
-	void starting(ReplicaView view) {
-		Duration moment = (view.indexes().accepted() > this.retention.entries()) ? view.tolerance() : Duration.ZERO;
-		if (this.deadlineNanos == null) {
-			this.deadlineNanos = System.nanoTime() + (this.awaitsApplication ? LONGEST_START : moment).toNanos();
-		}
-	}
-
-	/** Waits no longer for a listener, because a compaction was asked for. */
-	void endWait() {
-		this.deadlineNanos = System.nanoTime();
-	}
-
-	/**
-	 * Returns whether the process should let entries expire before it stops. Otherwise, a
-	 * log would grow without end if each of its writers exits during the wait.
-	 */
-	boolean isOverdue(LogIndexes indexes) {
-		return this.ownEntries.sum() > 0 && mayHaveBeenHeld(indexes) && this.subscriptions.keepingHistory() == null;
-	}
-
-	void appending(int entries) {
-		this.ownEntries.add(entries);
-	}
-
-	/** Returns whether no entry of a replica may expire now. */
-	boolean holds(LogIndexes indexes, boolean full) {
-		// The wait is a guess, so it must not block writes to a full storage.
-		// In the other order, a listener could be missed that is added as the start ends.
-		return (isStarting() && !full && mayHaveBeenHeld(indexes)) || this.subscriptions.keepingHistory() != null;
-	}
-
-	private boolean isStarting() {
-		Long deadline = this.deadlineNanos;
-		boolean incomplete = this.lazy || !this.subscriptions.isApplicationReady();
-		return deadline == null || (incomplete && System.nanoTime() - deadline < 0);
-	}
-
-	/** Such a log has more entries of other processes than regular expiry leaves. */
-	private boolean mayHaveBeenHeld(LogIndexes indexes) {
-		long usual = this.retention.entries() + ((indexes.compacted() > 0) ? 2 * this.retention.interval() : 0);
-		return indexes.accepted() - indexes.compacted() - this.ownEntries.sum() > usual;
+	/** Returns whether no entry may expire. */
+	boolean holds() {
+		return this.subscriptions.keepingHistory() != null;
 	}
 
 	/** Logs the warning once, because each client may add a listener. */
@@ -111,11 +45,6 @@ final class ExpiryGuard {
 	/** Returns how the retention conflicts with a listener, or {@code null}. */
 	@Nullable String warning() {
 		String keeping = this.subscriptions.keepingHistory();
-		if (keeping != null && this.subscriptions.isHistoryKeptLate()) {
-			return ("The listener %s needs the whole history, but was added after the application was ready, so entries"
-					+ " may expire at a restart. Remove the retention, or create its bean with @Lazy(false)")
-				.formatted(keeping);
-		}
 		if (keeping != null) {
 			return ("The listener %s needs the whole history, so no entries expire, and the log keeps growing."
 					+ " Give the log a snapshotter, or remove its retention")

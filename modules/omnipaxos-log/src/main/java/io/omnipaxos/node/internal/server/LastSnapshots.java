@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes snapshots of replicated states before the node stops, if there is time: otherwise
  * its next start applies all commands since the last snapshot again, before it answers
- * the first caller. Entries whose expiry has waited for the start expire now, too.
+ * the first caller.
  */
 final class LastSnapshots {
 
@@ -59,8 +59,8 @@ final class LastSnapshots {
 			int maxBytes = inMemory ? SMALL : (int) Math.min(Math.max(SMALL, time * BYTES_PER_MILLI), 1 << 30);
 			boolean worthIt = indexes.decided() - indexes.compacted() >= Math.max(WORTH_IT, size / BYTES_PER_COMMAND);
 			StateKeeper<?, ?> keeper = StateKeeper.of(log.type());
-			if (log.isExpiryOverdue() || (keeper != null && worthIt && StateRules.isResponsible(log) && size <= maxBytes
-					&& keeper.hurry(maxBytes))) {
+			if (keeper != null && worthIt && StateRules.isResponsible(log) && size <= maxBytes
+					&& keeper.hurry(maxBytes)) {
 				taken.add(log.snapshot(true).exceptionally((failure) -> {
 					logger.debug("Log {} has not changed: {}", log.name(), failure.getMessage());
 					return null;

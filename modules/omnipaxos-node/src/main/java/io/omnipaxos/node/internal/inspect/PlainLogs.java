@@ -30,13 +30,6 @@ public final class PlainLogs {
 		return log instanceof DefaultReplicatedLog<?> own && own.expires();
 	}
 
-	/** Lets expiry wait for the listeners of an application that is starting. */
-	public static void awaitApplication(ReplicatedLog<?> log, boolean lazy) {
-		if (log instanceof DefaultReplicatedLog<?> own) {
-			own.awaitApplication(lazy);
-		}
-	}
-
 	/** Returns how the retention of a log conflicts with a listener, if it does. */
 	public static Optional<String> retentionWarning(ReplicatedLog<?> log) {
 		return (log instanceof DefaultReplicatedLog<?> own) ? own.retentionWarning() : Optional.empty();
