@@ -251,6 +251,8 @@
 						<showWarnings>true</showWarnings>
 						<compilerArgs>
 							<arg>-Xlint:all,-processing,-serial,${lint.deprecation}</arg>
+							<!-- A broken link would otherwise only stop the Javadoc of a release. -->
+							<arg>-Xdoclint:reference/protected</arg>
 							<arg>-Werror</arg>
 						</compilerArgs>
 					</configuration>
