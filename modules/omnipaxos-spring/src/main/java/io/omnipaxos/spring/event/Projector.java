@@ -2,6 +2,7 @@ package io.omnipaxos.spring.event;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -421,7 +422,7 @@ final class Projector {
 	private int take(Position from, List<? extends Event<?>> events, boolean single) {
 		Position to = after(from, events);
 		long end = to.index();
-		AtomicReference<Position> reached = new AtomicReference<>(to);
+		AtomicReference<@Nullable Position> cut = new AtomicReference<>();
 		// Reset until it is known again: a commit may have succeeded although it threw an
 		// exception.
 		this.position = null;
@@ -429,12 +430,14 @@ final class Projector {
 			warnOfAdvice(events);
 			boolean done = this.methods.take(events, (work) -> this.positions.move(from, to, work),
 					this::explainSwallowed, this.progress, (next) -> {
-						reached.set(after(from, events.subList(0, countBefore(next, events))));
-						this.positions.takeBack(to, reached.get());
+						Position earlier = after(from, events.subList(0, countBefore(next, events)));
+						this.positions.takeBack(to, earlier);
+						cut.set(earlier);
 						this.apartUntil = Math.max(this.apartUntil, end);
 					});
-			noteMove(reached.get(), done);
-			return countBefore(reached.get().index(), events);
+			Position reached = Objects.requireNonNullElse(cut.get(), to);
+			noteMove(reached, done);
+			return countBefore(reached.index(), events);
 		}
 		catch (RuntimeException ex) {
 			this.progress.checkRunning();
