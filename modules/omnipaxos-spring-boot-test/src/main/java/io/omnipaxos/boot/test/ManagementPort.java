@@ -8,8 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -23,7 +25,18 @@ final class ManagementPort {
 	/** Nodes start together, so a port is taken before a server listens on it. */
 	private static final Map<Integer, ManagementPort> OWNERS = new ConcurrentHashMap<>();
 
-	void choose(ConfigurableEnvironment environment) {
+	/** The nodes call this in their order, so the first one keeps the port. */
+	void choose(ConfigurableApplicationContext context) {
+		try {
+			choose(context.getEnvironment());
+		}
+		// A placeholder may be for a file of @PropertySource, which is read later.
+		catch (BindException ex) {
+			context.addBeanFactoryPostProcessor((beans) -> choose(context.getEnvironment()));
+		}
+	}
+
+	private void choose(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);
 		int port = binder.bind(PROPERTY, Integer.class).orElseGet(() -> 0);
 		if (port > 0 && !take(port, binder.bind("management.server.address", InetAddress.class).orElse(null))) {

@@ -146,8 +146,7 @@ final class TestNode {
 		created.registerBean("omniPaxosTestStorage", StorageFactory.class, () -> this.storage,
 				(definition) -> definition.setDestroyMethodName(""));
 		if (this.web) {
-			// By then, the files of @PropertySource have been read.
-			created.addBeanFactoryPostProcessor((beans) -> this.managementPort.choose(created.getEnvironment()));
+			this.managementPort.choose(created);
 		}
 		String url = created.getEnvironment().getProperty("spring.datasource.url", "");
 		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:")) {
