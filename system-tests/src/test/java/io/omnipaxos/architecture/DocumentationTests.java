@@ -53,6 +53,8 @@ class DocumentationTests {
 	private static final Pattern VARIABLE = Pattern.compile("(?<=^ {1,12}(- name: )?)OMNIPAXOS_\\w+",
 			Pattern.MULTILINE);
 
+	private static final Pattern RATE = Pattern.compile("\\| \\d+,\\d{3} ");
+
 	private static final Pattern NAME = Pattern.compile("`(omnipaxos\\.[a-z0-9.-]+)");
 
 	static Stream<Path> documents() {
@@ -72,6 +74,13 @@ class DocumentationTests {
 	void theReadmeQuotesTheConfigurationOfTheKeyValueStore() {
 		Path tutorial = Project.root().resolve("examples/manual/src/test/resources/readme.yml");
 		assertThat(code(README, "yaml")).containsExactly(read(tutorial));
+	}
+
+	@Test
+	void theReadmeQuotesTheRatesOfThePageOnPerformance() {
+		String page = read(Project.root().resolve("docs/reference/performance.md"));
+		assertThat(RATE.matcher(read(README)).results().map(MatchResult::group)).isNotEmpty()
+			.allSatisfy((rate) -> assertThat(page).contains(rate + "("));
 	}
 
 	@Test
