@@ -8,7 +8,7 @@ import java.util.List;
  * The failed subscriptions of one name, and the open ones that continue them. A
  * subscription continues another if it begins at the entry at which that one has failed.
  * <p>
- * It is worked out anew for each question, so no failure is forgotten. A failure counts
+ * Each health check computes it again, so no failure is ever deleted. A failure counts
  * again if its successor ends, and passes nothing on once it is closed.
  *
  * @param failures the failed subscriptions that are not closed
