@@ -326,11 +326,19 @@ public final class SequencePaxos {
 		}
 		Ballot promise = this.local.log().promise();
 		if (promise.isHigherThan(ballot)) {
-			this.local.outbox()
-				.sendWhenWritten(from, () -> new NotAccepted(ballot, this.local.log().durable().promise()));
+			this.local.outbox().sendWhenWritten(from, () -> refusalOf(ballot));
 			return null;
 		}
 		return (promise.equals(ballot) && this.role instanceof Following following) ? following : null;
+	}
+
+	/**
+	 * A node that has left this configuration meanwhile refuses nothing, because a
+	 * message of this configuration must not name a ballot of a later one.
+	 */
+	private @Nullable NotAccepted refusalOf(Ballot ballot) {
+		return this.local.log().ballots().isLeft() ? null
+				: new NotAccepted(ballot, this.local.log().durable().promise());
 	}
 
 	/** Whether the sender is a leader that may have this node trim its log. */

@@ -90,6 +90,21 @@ class FollowingTests {
 		assertThat(this.node.sentTo(3, NotAccepted.class)).containsExactly(new NotAccepted(FIRST, SECOND));
 	}
 
+	/** The peer would report a ballot of a later configuration as an invalid message. */
+	@Test
+	void refusesNothingIfItLeavesTheConfigurationBeforeTheWriteIsDone() {
+		this.node.hear(2, new Prepare(SECOND, EMPTY));
+		OmniPaxos replica = this.node.replica();
+
+		replica.onMessage(new Envelope(new NodeId(3), SingleReplica.SELF, 1, new Prepare(FIRST, EMPTY)));
+		replica.onMessage(new Envelope(new NodeId(2), SingleReplica.SELF, 2,
+				new DecidedPiece(Ballot.beginning(2), 0, entries(1, 2), 2)));
+		this.node.settle();
+
+		assertThat(replica.status().promise()).isEqualTo(Ballot.beginning(2));
+		assertThat(this.node.sentTo(3, NotAccepted.class)).isEmpty();
+	}
+
 	@Test
 	void whatItPromisesBeforeTheWriteIsDoneTakesThePlaceOfAnEarlierPromise() {
 		OmniPaxos replica = this.node.replica();
