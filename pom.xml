@@ -301,6 +301,8 @@
 						<systemPropertyVariables>
 							<!-- Tests block in runAsync, whose pool would have one thread less than there are cores. -->
 							<java.util.concurrent.ForkJoinPool.common.parallelism>128</java.util.concurrent.ForkJoinPool.common.parallelism>
+							<!-- Otherwise it is deleted with the first Tomcat, and later ones that start together fail to create it. -->
+							<catalina.home>${project.build.directory}</catalina.home>
 						</systemPropertyVariables>
 						<properties>
 							<configurationParameters>
@@ -321,6 +323,7 @@
 					<configuration>
 						<systemPropertyVariables>
 							<java.util.concurrent.ForkJoinPool.common.parallelism>128</java.util.concurrent.ForkJoinPool.common.parallelism>
+							<catalina.home>${project.build.directory}</catalina.home>
 						</systemPropertyVariables>
 					</configuration>
 				</plugin>

@@ -26,6 +26,7 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * One node of a {@link TestCluster}: its context, and a storage that is kept when it
@@ -105,8 +106,8 @@ final class TestNode {
 				started.complete(null);
 			}
 			catch (Throwable ex) {
-				started.completeExceptionally(
-						new IllegalStateException("Node %s of the test did not start".formatted(this.pid), ex));
+				started.completeExceptionally(new IllegalStateException("Node %s of the test did not start: %s"
+					.formatted(this.pid, NestedExceptionUtils.getMostSpecificCause(ex)), ex));
 			}
 			finally {
 				prepared.countDown();
@@ -147,6 +148,7 @@ final class TestNode {
 				(definition) -> definition.setDestroyMethodName(""));
 		if (this.web) {
 			this.managementPort.choose(created);
+			created.addBeanFactoryPostProcessor((beans) -> TomcatDirectories.create(created.getEnvironment()));
 		}
 		String url = created.getEnvironment().getProperty("spring.datasource.url", "");
 		if (url.startsWith("jdbc:h2:") && !url.startsWith("jdbc:h2:tcp:")) {
