@@ -86,8 +86,9 @@ class HeldBackStreamsTests {
 
 	@Test
 	void aFilterThatKnowsNoAsynchronousRequestsIsNamed(CapturedOutput output) {
+		// A refusal that comes too late looks like a stream that is held back.
 		try (TestNode first = node(1, StreamSecurity.NONE, HeldBackStreamsTests::withoutAsync);
-				TestNode second = node(2, StreamSecurity.NONE, TestNode::tomcat)) {
+				TestNode second = node(2, StreamSecurity.NONE, TestNode::tomcat, Duration.ofSeconds(20))) {
 			first.start(this.one);
 			second.start(this.two);
 
@@ -118,9 +119,14 @@ class HeldBackStreamsTests {
 	}
 
 	private TestNode node(long pid, StreamSecurity security, IntFunction<ConfigurableServletWebServerFactory> servers) {
+		return node(pid, security, servers, TestNode.settings().answerTimeout());
+	}
+
+	private TestNode node(long pid, StreamSecurity security, IntFunction<ConfigurableServletWebServerFactory> servers,
+			Duration answerTimeout) {
 		StreamSettings usual = TestNode.settings();
 		StreamSettings quick = new StreamSettings(usual.path(), usual.maxFrameBytes(), usual.connectTimeout(),
-				usual.answerTimeout(), Duration.ofMinutes(1), usual.minBackoff(), Duration.ofMillis(100),
+				answerTimeout, Duration.ofMinutes(1), usual.minBackoff(), Duration.ofMillis(100),
 				Duration.ofSeconds(10), usual.maxQueuedMessages(), usual.maxQueuedBytes());
 		return new TestNode(pid, quick, security, this.ports, servers);
 	}
