@@ -17,6 +17,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageDecorator;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.test.internal.Patience;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,6 +145,7 @@ class RegularSnapshotsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 20, 900 })
+	@Tag("full")
 	void bySizeALogWaitsUntilItsEntriesAreAsLargeAsItsSnapshot(int length) {
 		String text = "x".repeat(length);
 		try (OmniPaxosNode node = start(builder(this.storage).snapshotEvery(10).snapshotBySize())) {
@@ -161,6 +163,7 @@ class RegularSnapshotsTests {
 	}
 
 	@Test
+	@Tag("full")
 	void bySizeARestartDoesNotWriteALargeSnapshotAgain() {
 		String large = "x".repeat(900);
 		try (OmniPaxosNode node = start(1000)) {

@@ -150,6 +150,7 @@ class StreamHubTests {
 	}
 
 	@Test
+	@Tag("full")
 	void manyViewsKeepTheirWatchesThroughABurst() {
 		List<RecordingConnection> clients = IntStream.range(0, 50)
 			.mapToObj((user) -> open(Notes.of("user " + user, this.log), null).awaitEvents(0))
