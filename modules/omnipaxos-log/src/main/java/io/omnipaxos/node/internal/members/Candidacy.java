@@ -83,8 +83,19 @@ record Candidacy(ClusterView view, int wanted, Duration elapsed, boolean patient
 	private boolean isLast() {
 		Predicate<NodeId> ends = (node) -> this.view.says(node, Answer::stops) || isGone(this.view, node);
 		boolean waits = !this.view.disks().contains(this.view.self())
-				&& (this.expectsSuccessor || !offered().isEmpty());
+				&& (this.expectsSuccessor || !offered().isEmpty() || isSuccessorKnownElsewhere());
 		return !waits && this.view.others().stream().allMatch(ends);
+	}
+
+	/**
+	 * Nodes without a vote may only know the voters. So one that gets a vote while it
+	 * stops may not have met the node that stays, but the earlier voters have.
+	 */
+	private boolean isSuccessorKnownElsewhere() {
+		return this.patient && this.view.others()
+			.stream()
+			.filter(this.view::reaches)
+			.anyMatch((node) -> this.view.says(node, (answer) -> !answer.presence().offered().isEmpty()));
 	}
 
 	/**

@@ -65,6 +65,11 @@ class CandidacyTests {
 				argumentSet("the successor is out of reach", moved(ALL).with(Trait.GONE, 9), WAITS, WISHES_LOST),
 				argumentSet("it is cut off", stopping().with(Trait.GONE, 4, 5), WAITS, new Done(List.of(TEXTS))),
 				row("all stop", lastVoter().with(Trait.STOPS, 4, 5), new Done(List.of(TEXTS, WISHES))),
+				argumentSet("all stop, and only another node knows a successor",
+						stopping().with(Trait.STOPS, 4, 5).with(Trait.OFFERS, 4), WAITS, new Done(List.of(TEXTS))),
+				row("all stop, and the node that knew a successor is cut off",
+						stopping().with(Trait.STOPS, 4, 5).with(Trait.OFFERS, 4).with(Trait.CUT_OFF, 4),
+						new Done(List.of(TEXTS))),
 				argumentSet("all stop, and the successor is cut off",
 						lastVoter().successor(ALL).with(Trait.STOPS, 4, 5).with(Trait.GONE, 9), WAITS,
 						new Done(List.of(TEXTS, WISHES))));
