@@ -85,7 +85,7 @@ class QueueTests {
 		}
 		patiently().untilAsserted(
 				() -> assertThat(row("export")).returns(24, MethodRow::running).returns(6, MethodRow::queued));
-		assertThat(this.service.getQueueLength()).isEqualTo(24);
+		patiently().until(() -> this.service.getQueueLength() == 24);
 		for (int job = 0; job < 30; job++) {
 			answer(this.work.enqueue("call", job));
 		}
