@@ -17,7 +17,7 @@ import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -38,9 +38,10 @@ class ExitOnFailureTests {
 	@TempDir
 	private Path directory;
 
+	/** A log in that database notices it first if its journal has a late write. */
 	@ParameterizedTest
-	@ValueSource(strings = { "jdbc", "file" })
-	void anIdleNodeExitsWhenH2HasClosedItsDatabase(String storage) throws Exception {
+	@CsvSource({ "jdbc, H2 has closed its database|its log string has stopped", "file, H2 has closed its database" })
+	void anIdleNodeExitsWhenH2HasClosedItsDatabase(String storage, String reasons) throws Exception {
 		Path output = this.directory.resolve("output");
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx128m", "-cp", System.getProperty("java.class.path"),
@@ -56,8 +57,8 @@ class ExitOnFailureTests {
 		try {
 			assertThat(process.waitFor(2, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
 
-			assertThat(Files.readString(output)).contains("Start the JVM with -XX:+ExitOnOutOfMemoryError",
-					"exits to be restarted, because H2 has closed its database");
+			assertThat(Files.readString(output)).contains("Start the JVM with -XX:+ExitOnOutOfMemoryError")
+				.containsPattern("exits to be restarted, because (%s)".formatted(reasons));
 			assertThat(process.exitValue()).isEqualTo(75);
 		}
 		finally {
