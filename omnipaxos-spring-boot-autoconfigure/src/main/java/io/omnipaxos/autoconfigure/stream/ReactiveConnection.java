@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import jakarta.servlet.http.HttpServletResponse;
@@ -24,7 +25,8 @@ import org.springframework.util.ClassUtils;
 /**
  * Writes a stream with WebFlux. A server may ask for many parts of the body in advance,
  * but it only subscribes to one after it has sent the previous one. So that subscription
- * is what makes the connection ready.
+ * is what makes the connection ready. Netty counts up to 128 parts as sent that it has
+ * only queued.
  */
 final class ReactiveConnection implements Connection {
 
@@ -37,6 +39,8 @@ final class ReactiveConnection implements Connection {
 	private final CompletableFuture<Mono<Void>> answer = new CompletableFuture<>();
 
 	private final CompletableFuture<Void> aborted = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
 	private final CompletableFuture<Listener> listener = new CompletableFuture<>();
 
@@ -56,6 +60,7 @@ final class ReactiveConnection implements Connection {
 			.or(Mono.fromFuture(this.aborted, true))
 			.doFinally((signal) -> {
 				this.over = true;
+				this.finished.complete(null);
 				this.listener.thenAccept(Listener::onEnd);
 			});
 	}
@@ -111,9 +116,17 @@ final class ReactiveConnection implements Connection {
 		}
 	}
 
+	/** Netty would wait without end for a client that does not read what is queued. */
 	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
 	public void close() {
 		this.over = true;
+		if (nativeResponse() instanceof Disposable ofNetty) {
+			this.finished.orTimeout(StreamHub.TICK.toNanos(), TimeUnit.NANOSECONDS).exceptionally((timeout) -> {
+				ofNetty.dispose();
+				return null;
+			});
+		}
 		takeNext().success();
 	}
 

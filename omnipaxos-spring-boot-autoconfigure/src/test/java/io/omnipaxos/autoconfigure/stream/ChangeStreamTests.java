@@ -17,6 +17,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
@@ -103,11 +104,21 @@ class ChangeStreamTests {
 	@ParameterizedTest
 	@EnumSource
 	void aClientThatDoesNotReadHoldsUpNeitherAnotherNorAStop(Server server) throws IOException {
+		assertStopsWithAStalledClient(server, 12);
+	}
+
+	/** The socket takes about four megabytes, and the queue of Netty the rest. */
+	@Test
+	void aStopDoesNotWaitForWhatNettyHasQueued() throws IOException {
+		assertStopsWithAStalledClient(Server.WEBFLUX, 5);
+	}
+
+	private void assertStopsWithAStalledClient(Server server, int megabytes) throws IOException {
 		start(server, "omnipaxos.change-streams.write-timeout=1h", "spring.lifecycle.timeout-per-shutdown-phase=1h");
-		Notes.fill(this.log, 8);
+		Notes.fill(this.log, megabytes);
 		get("/all", ANN).until("event:snapshot");
 		SocketClient other = get("/all", ANN);
-		assertThat(other.until("\nid:p")).hasSizeGreaterThan(8_000_000);
+		assertThat(other.until("\nid:p")).hasSizeGreaterThan(megabytes * 1_000_000);
 
 		// Tomcat itself gives up on a write after a minute.
 		assertThat(CompletableFuture.runAsync(this.context::close)).succeedsWithin(Duration.ofSeconds(25));
