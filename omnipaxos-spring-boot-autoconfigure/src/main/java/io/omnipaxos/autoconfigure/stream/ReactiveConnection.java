@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -25,15 +26,20 @@ import org.springframework.util.ClassUtils;
 /**
  * Writes a stream with WebFlux. A server may ask for many parts of the body in advance,
  * but it only subscribes to one after it has sent the previous one. So that subscription
- * is what makes the connection ready. Netty counts up to 128 parts as sent that it has
- * only queued.
+ * is what makes the connection ready. Netty subscribes sooner, so its channel must also
+ * be writable.
  */
 final class ReactiveConnection implements Connection {
 
 	private static final boolean SERVLETS = ClassUtils.isPresent("jakarta.servlet.http.HttpServletResponse",
 			ReactiveConnection.class.getClassLoader());
 
+	private static final boolean NETTY = ClassUtils.isPresent("reactor.netty.Connection",
+			ReactiveConnection.class.getClassLoader());
+
 	private final ServerHttpResponse response;
+
+	private final Executor whenWritable;
 
 	/** Completes with what writes the response, at the first write or a refusal. */
 	private final CompletableFuture<Mono<Void>> answer = new CompletableFuture<>();
@@ -50,6 +56,7 @@ final class ReactiveConnection implements Connection {
 
 	ReactiveConnection(ServerHttpResponse response) {
 		this.response = response;
+		this.whenWritable = NETTY ? NettyChannel.whenWritable(nativeResponse()) : Runnable::run;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -89,8 +96,10 @@ final class ReactiveConnection implements Connection {
 			part.success();
 			return;
 		}
-		this.next = part;
-		this.listener.thenAccept(Listener::onReady);
+		this.whenWritable.execute(() -> {
+			this.next = part;
+			this.listener.thenAccept(Listener::onReady);
+		});
 	}
 
 	private MonoSink<DataBuffer> takeNext() {
@@ -116,7 +125,10 @@ final class ReactiveConnection implements Connection {
 		}
 	}
 
-	/** Netty would wait without end for a client that does not read what is queued. */
+	/**
+	 * A writable channel of Netty may still hold 64 kB, and it would wait without end for
+	 * a client that does not read them.
+	 */
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void close() {

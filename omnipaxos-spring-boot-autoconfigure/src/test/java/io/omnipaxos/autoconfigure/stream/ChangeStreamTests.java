@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.netty.channel.ChannelOption;
+import io.netty.channel.WriteBufferWaterMark;
 import io.omnipaxos.autoconfigure.stream.Notes.Note;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
@@ -21,12 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServer;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jetty.autoconfigure.reactive.JettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.jetty.autoconfigure.servlet.JettyServletWebServerAutoConfiguration;
+import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
@@ -87,7 +91,8 @@ class ChangeStreamTests {
 	@EnumSource
 	void clientsThatLeaveOrDoNotReadFreeTheirPlaces(Server server) throws IOException {
 		start(server, "omnipaxos.change-streams.max-clients=2", "omnipaxos.change-streams.write-timeout=5s");
-		Notes.fill(this.log, 8);
+		// The socket takes up to four megabytes, and no server may queue the rest.
+		Notes.fill(this.log, 6);
 		SocketClient leaving = get("/all", ANN);
 		leaving.until("\nid:p");
 		SocketClient stalled = get("/all", ANN);
@@ -104,37 +109,43 @@ class ChangeStreamTests {
 	@ParameterizedTest
 	@EnumSource
 	void aClientThatDoesNotReadHoldsUpNeitherAnotherNorAStop(Server server) throws IOException {
-		assertStopsWithAStalledClient(server, 12);
+		assertStopsWithAStalledClient(server);
 	}
 
-	/** The socket takes about four megabytes, and the queue of Netty the rest. */
 	@Test
 	void aStopDoesNotWaitForWhatNettyHasQueued() throws IOException {
-		assertStopsWithAStalledClient(Server.WEBFLUX, 5);
+		assertStopsWithAStalledClient(Server.WEBFLUX, AlwaysWritable.class);
 	}
 
-	private void assertStopsWithAStalledClient(Server server, int megabytes) throws IOException {
-		start(server, "omnipaxos.change-streams.write-timeout=1h", "spring.lifecycle.timeout-per-shutdown-phase=1h");
-		Notes.fill(this.log, megabytes);
+	private void assertStopsWithAStalledClient(Server server, Class<?>... sources) throws IOException {
+		start(application(server).sources(sources)
+			.properties("omnipaxos.change-streams.write-timeout=1h", "spring.lifecycle.timeout-per-shutdown-phase=1h"));
+		Notes.fill(this.log, 5);
 		get("/all", ANN).until("event:snapshot");
 		SocketClient other = get("/all", ANN);
-		assertThat(other.until("\nid:p")).hasSizeGreaterThan(megabytes * 1_000_000);
+		assertThat(other.until("\nid:p")).hasSizeGreaterThan(5_000_000);
 
 		// Tomcat itself gives up on a write after a minute.
 		assertThat(CompletableFuture.runAsync(this.context::close)).succeedsWithin(Duration.ofSeconds(25));
 	}
 
 	private void start(Server server, String... settings) {
-		this.context = new SpringApplicationBuilder(Application.class).web(server.type)
+		start(application(server).properties(settings));
+	}
+
+	private void start(SpringApplicationBuilder application) {
+		this.context = application.run();
+		this.log = this.context.getBean(Controller.class).log();
+	}
+
+	private static SpringApplicationBuilder application(Server server) {
+		return new SpringApplicationBuilder(Application.class).web(server.type)
 			.properties("server.address=127.0.0.1", "server.port=0", "omnipaxos.storage.type=memory",
 					"omnipaxos.cluster.nodes=1", "omnipaxos.server.pid=1",
 					"omnipaxos.transport.port=" + FreePorts.take(), "spring.datasource.generate-unique-name=true",
 					"spring.threads.virtual.enabled=true", "spring.jackson.property-naming-strategy=SNAKE_CASE",
 					"spring.security.user.name=ann", "spring.security.user.password=secret",
-					"spring.autoconfigure.exclude=" + server.others)
-			.properties(settings)
-			.run();
-		this.log = this.context.getBean(Controller.class).log();
+					"spring.autoconfigure.exclude=" + server.others);
 	}
 
 	private SocketClient get(String path, String... headers) throws IOException {
@@ -174,6 +185,17 @@ class ChangeStreamTests {
 		@Bean
 		static EntryType<Note> noteEntryType() {
 			return Notes.TYPE;
+		}
+
+	}
+
+	/** With the default marks, a channel rarely is writable while writes wait in it. */
+	static class AlwaysWritable implements NettyServerCustomizer {
+
+		@Override
+		public HttpServer apply(HttpServer server) {
+			return server.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
+					new WriteBufferWaterMark(16 << 20, 16 << 20));
 		}
 
 	}
