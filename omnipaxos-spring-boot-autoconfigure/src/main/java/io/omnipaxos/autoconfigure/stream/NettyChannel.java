@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
-import reactor.netty.Connection;
 
 /**
  * Runs a task once the channel of a response is writable. Reactor Netty accepts 128
@@ -22,7 +21,7 @@ final class NettyChannel implements Executor {
 
 	/** Tasks run at once if the response is that of another server. */
 	static Executor whenWritable(@Nullable Object nativeResponse) {
-		return (nativeResponse instanceof Connection connection) ? new NettyChannel(connection.channel())
+		return (nativeResponse instanceof reactor.netty.Connection connection) ? new NettyChannel(connection.channel())
 				: Runnable::run;
 	}
 
