@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+@Tag("full")
 class RebuildTests {
 
 	@Test
@@ -72,7 +73,6 @@ class RebuildTests {
 	}
 
 	@Test
-	@Tag("full")
 	void aNodeGivesUpTablesThatAnotherProcessHasRebuilt() {
 		String schema = "shared_" + UUID.randomUUID().toString().replace("-", "");
 		DataSource shared = new DriverManagerDataSource(Servers.postgreSql() + "&currentSchema=" + schema);
@@ -141,7 +141,6 @@ class RebuildTests {
 	}
 
 	@Test
-	@Tag("full")
 	void anEntryThatStopsTheProjectionLeavesARunningNodeReadyAlsoAfterARebuild() {
 		try (TableCluster cluster = new TableCluster(1, RefusingPens.class)) {
 			cluster.order("book");

@@ -18,11 +18,13 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.storage.Storages;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("full")
 class DumpTests {
 
 	@TempDir
