@@ -47,6 +47,8 @@ class DatabaseSchemaTests {
 	void aNewSchemaInTheSearchPathHidesNoLogs() throws IOException {
 		try (ConfigurableApplicationContext instance = this.instances.start()) {
 			assertThat(seats(instance).submit(new Book("1a")).join()).isTrue();
+			// This table is created in the background.
+			await().until(() -> columnsIn("public").toString().contains("omnipaxos_workflow "));
 		}
 		this.instances.jdbc().execute("create schema postgres");
 		try (ConfigurableApplicationContext instance = this.instances.start()) {
