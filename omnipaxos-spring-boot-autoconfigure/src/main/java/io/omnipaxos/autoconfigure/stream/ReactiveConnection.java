@@ -2,7 +2,6 @@ package io.omnipaxos.autoconfigure.stream;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,9 +12,10 @@ import java.util.function.Function;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
+import reactor.core.publisher.Sinks;
+import reactor.core.publisher.Sinks.EmitFailureHandler;
 
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.HttpStatus;
@@ -24,10 +24,9 @@ import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.util.ClassUtils;
 
 /**
- * Writes a stream with WebFlux. A server may ask for many parts of the body in advance,
- * but it only subscribes to one after it has sent the previous one. So that subscription
- * is what makes the connection ready. Netty subscribes sooner, so its channel must also
- * be writable.
+ * Writes a stream with WebFlux. A server only subscribes to a part of the body after it
+ * has sent the previous one. So that subscription is what makes the connection ready.
+ * Netty subscribes sooner, so its channel must also be writable.
  */
 final class ReactiveConnection implements Connection {
 
@@ -49,6 +48,9 @@ final class ReactiveConnection implements Connection {
 	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
 	private final CompletableFuture<Listener> listener = new CompletableFuture<>();
+
+	/** Only one part at a time is unwritten, as a filter may subscribe to all at once. */
+	private final Sinks.Many<Mono<DataBuffer>> parts = Sinks.many().unicast().onBackpressureBuffer();
 
 	private volatile @Nullable MonoSink<DataBuffer> next;
 
@@ -82,20 +84,16 @@ final class ReactiveConnection implements Connection {
 		DataBuffer buffer = this.response.bufferFactory().wrap(bytes);
 		if (this.answer.isDone()) {
 			takeNext().success(buffer);
-			return;
 		}
-		Flux<Mono<DataBuffer>> rest = Flux.<Mono<DataBuffer>>generate((parts) -> parts.next(Mono.create(this::await)))
-			.takeWhile((part) -> !this.over);
-		this.answer
-			.complete(Mono.defer(() -> this.response.writeAndFlushWith(rest.startWith(List.of(Mono.just(buffer))))));
+		else {
+			this.parts.emitNext(Mono.just(buffer), EmitFailureHandler.FAIL_FAST);
+			this.answer.complete(Mono.defer(() -> this.response.writeAndFlushWith(this.parts.asFlux())));
+		}
+		this.parts.emitNext(Mono.create(this::await), EmitFailureHandler.FAIL_FAST);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void await(MonoSink<DataBuffer> part) {
-		if (this.over) {
-			part.success();
-			return;
-		}
 		this.whenWritable.execute(() -> {
 			this.next = part;
 			this.listener.thenAccept(Listener::onReady);
@@ -140,6 +138,7 @@ final class ReactiveConnection implements Connection {
 			});
 		}
 		takeNext().success();
+		this.parts.emitComplete(EmitFailureHandler.FAIL_FAST);
 	}
 
 	@Override

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServer;
 
@@ -37,9 +39,14 @@ import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebSer
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.http.ResponseEntity;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -115,6 +122,17 @@ class ChangeStreamTests {
 	@Test
 	void aStopDoesNotWaitForWhatNettyHasQueued() throws IOException {
 		assertStopsWithAStalledClient(Server.WEBFLUX, AlwaysWritable.class);
+	}
+
+	@Test
+	void eventsPassAFilterThatSubscribesToAllPartsAtOnce() throws IOException {
+		start(application(Server.WEBFLUX).sources(FlatteningFilter.class));
+		Notes.fill(this.log, 1);
+		SocketClient client = get("/all", ANN);
+		assertThat(client.until("\nid:p")).hasSizeGreaterThan(1_000_000);
+
+		this.log.append(new Note("ann", "later")).join();
+		assertThat(client.until("later")).contains("later");
 	}
 
 	private void assertStopsWithAStalledClient(Server server, Class<?>... sources) throws IOException {
@@ -196,6 +214,23 @@ class ChangeStreamTests {
 		public HttpServer apply(HttpServer server) {
 			return server.childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
 					new WriteBufferWaterMark(16 << 20, 16 << 20));
+		}
+
+	}
+
+	/** Filters that log bodies do this. */
+	static class FlatteningFilter implements WebFilter {
+
+		@Override
+		public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+			return chain.filter(exchange.mutate().response(new ServerHttpResponseDecorator(exchange.getResponse()) {
+
+				@Override
+				public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
+					return writeWith(Flux.from(body).flatMapSequential((part) -> part));
+				}
+
+			}).build());
 		}
 
 	}
