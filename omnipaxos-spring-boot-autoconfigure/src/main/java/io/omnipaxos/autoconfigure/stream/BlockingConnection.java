@@ -43,6 +43,11 @@ final class BlockingConnection implements Connection, Connection.Listener {
 	}
 
 	@Override
+	public boolean showsProgress() {
+		return this.target.showsProgress();
+	}
+
+	@Override
 	public void write(byte[] bytes) {
 		this.ready = false;
 		later(() -> {

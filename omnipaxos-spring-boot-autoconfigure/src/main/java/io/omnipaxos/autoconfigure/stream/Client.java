@@ -185,6 +185,10 @@ final class Client implements Connection.Listener {
 		}
 	}
 
+	boolean showsProgress() {
+		return this.connection.showsProgress();
+	}
+
 	boolean holdsRoom() {
 		return this.chunk != null && this.chunk.room() > 0;
 	}

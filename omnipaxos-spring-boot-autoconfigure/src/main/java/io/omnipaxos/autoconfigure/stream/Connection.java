@@ -43,6 +43,15 @@ interface Connection {
 		return false;
 	}
 
+	/**
+	 * Returns whether it is ready again as soon as the client has read a little. By
+	 * default, Linux first lets a third of the socket's buffer drain, which can be more
+	 * than a megabyte.
+	 */
+	default boolean showsProgress() {
+		return false;
+	}
+
 	/** Writes and flushes, if the connection is ready. The array must not change. */
 	void write(byte[] bytes) throws IOException;
 

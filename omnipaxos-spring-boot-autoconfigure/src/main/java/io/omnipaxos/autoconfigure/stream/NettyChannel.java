@@ -1,33 +1,59 @@
 package io.omnipaxos.autoconfigure.stream;
 
-import java.util.concurrent.Executor;
-
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a task once the channel of a response is writable. Reactor Netty accepts 128
- * writes however full the channel is, which is 4 MB for a client that does not read.
- */
-final class NettyChannel implements Executor {
+/** Does with the channel of a response what WebFlux has no API for. */
+final class NettyChannel {
+
+	/** Only the transport for epoll has this option, and its classes may be absent. */
+	private static final ChannelOption<Long> MOST_UNSENT = ChannelOption
+		.valueOf("io.netty.channel.epoll.EpollChannelOption#TCP_NOTSENT_LOWAT");
+
+	/** Bytes on their way to the client don't count, so a distant one is no slower. */
+	private static final long UNSENT_BYTES = 128 << 10;
 
 	private final Channel channel;
 
+	private final boolean showsProgress;
+
 	private NettyChannel(Channel channel) {
 		this.channel = channel;
+		// With HTTP/2, a response has a channel of its own, within that of the socket.
+		this.showsProgress = limitUnsent((channel instanceof SocketChannel) ? channel : channel.parent());
 	}
 
-	/** Tasks run at once if the response is that of another server. */
-	static Executor whenWritable(@Nullable Object nativeResponse) {
+	/** Returns {@code null} if the response is that of another server. */
+	static @Nullable NettyChannel of(@Nullable Object nativeResponse) {
 		return (nativeResponse instanceof reactor.netty.Connection connection) ? new NettyChannel(connection.channel())
-				: Runnable::run;
+				: null;
 	}
 
-	/** Only the event loop sees the writes that were handed to it before. */
-	@Override
-	public void execute(Runnable task) {
+	private static boolean limitUnsent(@Nullable Channel socket) {
+		try {
+			return socket != null && socket.config().setOption(MOST_UNSENT, UNSENT_BYTES);
+		}
+		// The client has left already, or the system does not know the option.
+		catch (ChannelException ex) {
+			return false;
+		}
+	}
+
+	boolean showsProgress() {
+		return this.showsProgress;
+	}
+
+	/**
+	 * Reactor Netty accepts 128 writes however full the channel is, which is 4 MB for a
+	 * client that does not read. Only the event loop sees the writes that were handed to
+	 * it before.
+	 */
+	void whenWritable(Runnable task) {
 		this.channel.eventLoop().execute(() -> {
 			if (this.channel.isWritable()) {
 				task.run();
@@ -36,6 +62,15 @@ final class NettyChannel implements Executor {
 				this.channel.pipeline().addFirst(new Waiter(task));
 			}
 		});
+	}
+
+	/** Bypasses the handlers, as that of TLS would wait until the client reads. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void disconnect() {
+		ChannelHandlerContext first = this.channel.pipeline().firstContext();
+		if (first != null) {
+			first.close();
+		}
 	}
 
 	private static final class Waiter extends ChannelInboundHandlerAdapter {

@@ -1,17 +1,16 @@
 package io.omnipaxos.autoconfigure.stream;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
@@ -38,7 +37,7 @@ final class ReactiveConnection implements Connection {
 
 	private final ServerHttpResponse response;
 
-	private final Executor whenWritable;
+	private final @Nullable NettyChannel netty;
 
 	/** Completes with what writes the response, at the first write or a refusal. */
 	private final CompletableFuture<Mono<Void>> answer = new CompletableFuture<>();
@@ -58,7 +57,7 @@ final class ReactiveConnection implements Connection {
 
 	ReactiveConnection(ServerHttpResponse response) {
 		this.response = response;
-		this.whenWritable = NETTY ? NettyChannel.whenWritable(nativeResponse()) : Runnable::run;
+		this.netty = NETTY ? NettyChannel.of(nativeResponse()) : null;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -66,6 +65,8 @@ final class ReactiveConnection implements Connection {
 		Optional.ofNullable(opener.apply(this)).ifPresent(this.listener::complete);
 		return Mono.fromFuture(this.answer, true)
 			.flatMap(Function.identity())
+			// Spring would log it as an error, but it only says that the client is gone.
+			.onErrorComplete(ClosedChannelException.class)
 			.or(Mono.fromFuture(this.aborted, true))
 			.doFinally((signal) -> {
 				this.over = true;
@@ -94,10 +95,16 @@ final class ReactiveConnection implements Connection {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void await(MonoSink<DataBuffer> part) {
-		this.whenWritable.execute(() -> {
+		Runnable ready = () -> {
 			this.next = part;
 			this.listener.thenAccept(Listener::onReady);
-		});
+		};
+		if (this.netty != null) {
+			this.netty.whenWritable(ready);
+		}
+		else {
+			ready.run();
+		}
 	}
 
 	private MonoSink<DataBuffer> takeNext() {
@@ -109,6 +116,15 @@ final class ReactiveConnection implements Connection {
 	/** WebFlux does not tell the protocol. */
 	@Override
 	public boolean mayBlock() {
+		return isOfTomcat();
+	}
+
+	@Override
+	public boolean showsProgress() {
+		return (this.netty != null) ? this.netty.showsProgress() : isOfTomcat();
+	}
+
+	private boolean isOfTomcat() {
 		return SERVLETS && nativeResponse() instanceof HttpServletResponse servlet
 				&& ServletContainers.isOfTomcat(servlet);
 	}
@@ -131,9 +147,10 @@ final class ReactiveConnection implements Connection {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void close() {
 		this.over = true;
-		if (nativeResponse() instanceof Disposable ofNetty) {
+		NettyChannel channel = this.netty;
+		if (channel != null) {
 			this.finished.orTimeout(StreamHub.TICK.toNanos(), TimeUnit.NANOSECONDS).exceptionally((timeout) -> {
-				ofNetty.dispose();
+				channel.disconnect();
 				return null;
 			});
 		}
@@ -158,11 +175,10 @@ final class ReactiveConnection implements Connection {
 			return;
 		}
 		try {
-			Object own = nativeResponse();
-			if (own instanceof Disposable ofNetty) {
-				ofNetty.dispose();
+			if (this.netty != null) {
+				this.netty.disconnect();
 			}
-			else if (!(SERVLETS && own instanceof HttpServletResponse servlet
+			else if (!(SERVLETS && nativeResponse() instanceof HttpServletResponse servlet
 					&& ServletContainers.closeSocket(servlet))) {
 				this.aborted.completeExceptionally(new IOException("The client of a stream does not read"));
 			}

@@ -114,6 +114,11 @@ final class ServletConnection implements Connection, WriteListener, AsyncListene
 	}
 
 	@Override
+	public boolean showsProgress() {
+		return ServletContainers.isOfTomcat(this.response);
+	}
+
+	@Override
 	public void close() {
 		finish(() -> true);
 	}

@@ -192,7 +192,7 @@ final class StreamHub implements SmartLifecycle {
 
 	private Duration patienceWith(Client client) {
 		Duration usual = this.properties.writeTimeout();
-		boolean inTheWay = this.feeds.isShortOfRoom() && client.holdsRoom();
+		boolean inTheWay = this.feeds.isShortOfRoom() && client.holdsRoom() && client.showsProgress();
 		return (inTheWay && usual.compareTo(PATIENCE_WITHOUT_ROOM) > 0) ? PATIENCE_WITHOUT_ROOM : usual;
 	}
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
 import io.omnipaxos.autoconfigure.stream.Notes.Note;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
@@ -50,6 +51,7 @@ import org.springframework.web.server.WebFilterChain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Streams over HTTP, behind the defaults of Spring Security. */
 @Tag("full")
@@ -117,6 +119,19 @@ class ChangeStreamTests {
 	@EnumSource
 	void aClientThatDoesNotReadHoldsUpNeitherAnotherNorAStop(Server server) throws IOException {
 		assertStopsWithAStalledClient(server);
+	}
+
+	/** A socket that takes megabytes hides for long that a slow client reads. */
+	@Test
+	void aSocketOfNettyTakesLittleMoreThanItsClientHasRead() throws IOException {
+		start(Server.WEBFLUX, "omnipaxos.change-streams.max-clients=1", "omnipaxos.change-streams.write-timeout=1s");
+		assumeTrue(Epoll.isAvailable(), "Netty has no transport for epoll on this machine");
+		Notes.fill(this.log, 1);
+		SocketClient stalled = get("/all", ANN);
+		stalled.until("event:snapshot");
+
+		await().until(() -> get("/own", ANN).until("\r\n").contains(" 200"));
+		assertThat(stalled.untilEnd()).hasSizeLessThan(1_000_000);
 	}
 
 	@Test

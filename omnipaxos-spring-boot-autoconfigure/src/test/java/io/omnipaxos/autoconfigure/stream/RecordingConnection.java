@@ -25,6 +25,8 @@ class RecordingConnection implements Connection {
 
 	@Nullable Listener listener;
 
+	volatile boolean showsProgress = true;
+
 	private volatile long allowedWrites;
 
 	RecordingConnection(long allowedWrites) {
@@ -56,6 +58,11 @@ class RecordingConnection implements Connection {
 	@Override
 	public boolean isReady() {
 		return this.writes.size() < this.allowedWrites;
+	}
+
+	@Override
+	public boolean showsProgress() {
+		return this.showsProgress;
 	}
 
 	@Override

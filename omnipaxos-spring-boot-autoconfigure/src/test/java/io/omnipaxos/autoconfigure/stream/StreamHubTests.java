@@ -264,6 +264,21 @@ class StreamHubTests {
 
 	@Test
 	@Tag("full")
+	void aClientWhoseServerHidesItsProgressKeepsItsLargeEvent() {
+		Notes.fill(this.log, 1);
+		RecordingConnection slow = open(Notes.of("owner 0", this.log), null, 2);
+		slow.showsProgress = false;
+		await().until(() -> slow.writes.size() == 2);
+		RecordingConnection waiting = open(Notes.of("owner 1", this.log), null);
+
+		await().during(Duration.ofSeconds(7)).until(() -> !slow.end.isDone());
+		slow.readAgain();
+		assertThat(slow.awaitEvents(1).text()).hasSizeGreaterThan(500_000);
+		assertThat(waiting.awaitEvents(1).text()).hasSizeGreaterThan(500_000);
+	}
+
+	@Test
+	@Tag("full")
 	void aStreamEndsWhenItsNodeHasLostTheMajority() {
 		append("ann", "first");
 		RecordingConnection client = open(this.texts, null).awaitEvents(1);
