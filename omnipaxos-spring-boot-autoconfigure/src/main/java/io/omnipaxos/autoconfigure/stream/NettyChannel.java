@@ -1,11 +1,15 @@
 package io.omnipaxos.autoconfigure.stream;
 
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.ServerChannel;
 import org.jspecify.annotations.Nullable;
 
 /** Does with the channel of a response what WebFlux has no API for. */
@@ -20,12 +24,16 @@ final class NettyChannel {
 
 	private final Channel channel;
 
+	/** With HTTP/2, a response has a channel of its own, within that of the socket. */
+	private final Channel socket;
+
 	private final boolean showsProgress;
 
 	private NettyChannel(Channel channel) {
 		this.channel = channel;
-		// With HTTP/2, a response has a channel of its own, within that of the socket.
-		this.showsProgress = limitUnsent((channel instanceof SocketChannel) ? channel : channel.parent());
+		Channel parent = channel.parent();
+		this.socket = (parent == null || parent instanceof ServerChannel) ? channel : parent;
+		this.showsProgress = limitUnsent(this.socket);
 	}
 
 	/** Returns {@code null} if the response is that of another server. */
@@ -34,9 +42,9 @@ final class NettyChannel {
 				: null;
 	}
 
-	private static boolean limitUnsent(@Nullable Channel socket) {
+	private static boolean limitUnsent(Channel socket) {
 		try {
-			return socket != null && socket.config().setOption(MOST_UNSENT, UNSENT_BYTES);
+			return socket.config().setOption(MOST_UNSENT, UNSENT_BYTES);
 		}
 		// The client has left already, or the system does not know the option.
 		catch (ChannelException ex) {
@@ -64,10 +72,29 @@ final class NettyChannel {
 		});
 	}
 
-	/** Bypasses the handlers, as that of TLS would wait until the client reads. */
+	/**
+	 * With HTTP/2, other requests share the socket, so it stays open. But the shutdown of
+	 * the server waits until it has sent GOAWAY, which a full socket never takes.
+	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void disconnect() {
-		ChannelHandlerContext first = this.channel.pipeline().firstContext();
+		closeAtOnce(this.channel);
+		ChannelHandlerContext first = this.socket.pipeline().firstContext();
+		Channel server = this.socket.parent();
+		if (!this.socket.equals(this.channel) && first != null && server != null) {
+			Future<?> drained = first.writeAndFlush(Unpooled.EMPTY_BUFFER);
+			this.socket.eventLoop().schedule(() -> {
+				if (!drained.isDone() && !server.isOpen()) {
+					closeAtOnce(this.socket);
+				}
+			}, StreamHub.TICK.toNanos(), TimeUnit.NANOSECONDS);
+		}
+	}
+
+	/** Bypasses the handlers, as those of TLS and HTTP/2 would wait for the client. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private static void closeAtOnce(Channel channel) {
+		ChannelHandlerContext first = channel.pipeline().firstContext();
 		if (first != null) {
 			first.close();
 		}

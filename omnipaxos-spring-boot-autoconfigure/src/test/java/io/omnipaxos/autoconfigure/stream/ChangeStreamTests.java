@@ -37,6 +37,9 @@ import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
+import org.springframework.boot.web.server.GracefulShutdownResult;
+import org.springframework.boot.web.server.WebServer;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -148,6 +151,21 @@ class ChangeStreamTests {
 
 		this.log.append(new Note("ann", "later")).join();
 		assertThat(client.until("later")).contains("later");
+	}
+
+	/** In a stop, the shutdown of the server only sometimes begins before the abort. */
+	@Test
+	void aShutdownOfNettyDoesNotWaitForAFullSocketOfHttp2() throws IOException {
+		start(Server.WEBFLUX, "server.http2.enabled=true", "omnipaxos.change-streams.write-timeout=2s");
+		Notes.fill(this.log, 6);
+		WebServer server = ((WebServerApplicationContext) this.context).getWebServer();
+		SocketClient stalled = SocketClient.overHttp2(server.getPort(), "/all", ANN.substring(ANN.indexOf("Basic")));
+		this.clients.add(stalled);
+		assertThat(stalled.until("event:snapshot")).contains("event:snapshot");
+
+		CompletableFuture<GracefulShutdownResult> result = new CompletableFuture<>();
+		server.shutDownGracefully(result::complete);
+		assertThat(result).succeedsWithin(Duration.ofSeconds(25)).isEqualTo(GracefulShutdownResult.IDLE);
 	}
 
 	private void assertStopsWithAStalledClient(Server server, Class<?>... sources) throws IOException {

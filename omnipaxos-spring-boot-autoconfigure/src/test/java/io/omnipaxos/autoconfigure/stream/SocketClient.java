@@ -8,6 +8,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.omnipaxos.test.internal.Patience;
 
 /** Reads a response when it is told to. With HTTP/1.0, its end closes the socket. */
@@ -18,13 +30,38 @@ final class SocketClient implements AutoCloseable {
 	private final StringBuilder received = new StringBuilder();
 
 	SocketClient(int port, String path, String... headers) throws IOException {
+		this(port,
+				"GET %s HTTP/1.0\r\nHost: localhost\r\nAccept: text/event-stream\r\n%s\r\n"
+					.formatted(path, Stream.of(headers).map((header) -> header + "\r\n").collect(Collectors.joining()))
+					.getBytes(StandardCharsets.US_ASCII));
+	}
+
+	private SocketClient(int port, byte[] request) throws IOException {
 		this.socket.setReceiveBufferSize(64 << 10);
 		this.socket.setSoTimeout((int) Patience.LIMIT.toMillis());
 		this.socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-		String head = Stream.of(headers).map((header) -> header + "\r\n").collect(Collectors.joining());
-		this.socket.getOutputStream()
-			.write("GET %s HTTP/1.0\r\nHost: localhost\r\nAccept: text/event-stream\r\n%s\r\n".formatted(path, head)
-				.getBytes(StandardCharsets.US_ASCII));
+		this.socket.getOutputStream().write(request);
+	}
+
+	/** Its windows are so large that only the socket holds the server back. */
+	static SocketClient overHttp2(int port, String path, String authorization) throws IOException {
+		EmbeddedChannel encoder = new EmbeddedChannel(Http2FrameCodecBuilder.forClient()
+			.initialSettings(Http2Settings.defaultSettings().initialWindowSize(1 << 29))
+			.build(), new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()));
+		Http2Headers headers = new DefaultHttp2Headers().method("GET")
+			.scheme("http")
+			.authority("localhost")
+			.path(path)
+			.add("authorization", authorization);
+		new Http2StreamChannelBootstrap(encoder).open()
+			.syncUninterruptibly()
+			.getNow()
+			.writeAndFlush(new DefaultHttp2HeadersFrame(headers, true))
+			.syncUninterruptibly();
+		byte[] request = ByteBufUtil
+			.getBytes(Unpooled.wrappedBuffer(encoder.outboundMessages().toArray(new ByteBuf[0])));
+		encoder.finishAndReleaseAll();
+		return new SocketClient(port, request);
 	}
 
 	/**
