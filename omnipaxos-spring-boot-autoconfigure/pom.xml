@@ -113,7 +113,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.projectreactor.netty</groupId>
-			<artifactId>reactor-netty-core</artifactId>
+			<artifactId>reactor-netty-http</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>

@@ -1,15 +1,15 @@
 package io.omnipaxos.autoconfigure.stream;
 
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ServerChannel;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import org.jspecify.annotations.Nullable;
 
 /** Does with the channel of a response what WebFlux has no API for. */
@@ -24,16 +24,11 @@ final class NettyChannel {
 
 	private final Channel channel;
 
-	/** With HTTP/2, a response has a channel of its own, within that of the socket. */
-	private final Channel socket;
-
 	private final boolean showsProgress;
 
 	private NettyChannel(Channel channel) {
 		this.channel = channel;
-		Channel parent = channel.parent();
-		this.socket = (parent == null || parent instanceof ServerChannel) ? channel : parent;
-		this.showsProgress = limitUnsent(this.socket);
+		this.showsProgress = limitUnsent(channel);
 	}
 
 	/** Returns {@code null} if the response is that of another server. */
@@ -42,9 +37,10 @@ final class NettyChannel {
 				: null;
 	}
 
-	private static boolean limitUnsent(Channel socket) {
+	/** A stream of HTTP/2 has no such option, and its socket is not its own to change. */
+	private static boolean limitUnsent(Channel channel) {
 		try {
-			return socket.config().setOption(MOST_UNSENT, UNSENT_BYTES);
+			return channel.config().setOption(MOST_UNSENT, UNSENT_BYTES);
 		}
 		// The client has left already, or the system does not know the option.
 		catch (ChannelException ex) {
@@ -73,22 +69,29 @@ final class NettyChannel {
 	}
 
 	/**
-	 * With HTTP/2, other requests share the socket, so it stays open. But the shutdown of
-	 * the server waits until it has sent GOAWAY, which a full socket never takes.
+	 * With HTTP/2, other requests may use the socket, so it stays open. But the shutdown
+	 * of the server waits until it has sent GOAWAY, which a full socket never takes.
 	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void disconnect() {
 		closeAtOnce(this.channel);
-		ChannelHandlerContext first = this.socket.pipeline().firstContext();
-		Channel server = this.socket.parent();
-		if (!this.socket.equals(this.channel) && first != null && server != null) {
-			Future<?> drained = first.writeAndFlush(Unpooled.EMPTY_BUFFER);
-			this.socket.eventLoop().schedule(() -> {
-				if (!drained.isDone() && !server.isOpen()) {
-					closeAtOnce(this.socket);
+		if (this.channel instanceof Http2StreamChannel own) {
+			own.eventLoop().schedule(() -> {
+				Channel server = own.parent().parent();
+				if (!server.isOpen() && !hasSiblings(own)) {
+					closeAtOnce(own.parent());
 				}
+				return null;
 			}, StreamHub.TICK.toNanos(), TimeUnit.NANOSECONDS);
 		}
+	}
+
+	/** A stream that was reset counts as active until the socket has taken that frame. */
+	private static boolean hasSiblings(Http2StreamChannel own) throws Http2Exception {
+		Http2ConnectionHandler http2 = own.parent().pipeline().get(Http2ConnectionHandler.class);
+		int id = own.stream().id();
+		return http2 != null
+				&& http2.connection().forEachActiveStream((one) -> one.id() == id || one.isResetSent()) != null;
 	}
 
 	/** Bypasses the handlers, as those of TLS and HTTP/2 would wait for the client. */
