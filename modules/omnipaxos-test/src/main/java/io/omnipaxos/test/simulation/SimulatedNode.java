@@ -241,7 +241,8 @@ public final class SimulatedNode {
 			return done;
 		}
 		catch (RuntimeException ex) {
-			throw defect(ex);
+			fail(ex);
+			return true;
 		}
 	}
 
@@ -439,17 +440,21 @@ public final class SimulatedNode {
 		core().written();
 	}
 
-	/** Stops the node if its storage fails. All other exceptions are defects. */
 	private void guarded(Runnable step) {
 		try {
 			step.run();
 		}
-		catch (StorageException ex) {
-			stop("stopped: " + this.storage.reasonToStop(ex, isUp()));
-		}
 		catch (RuntimeException ex) {
+			fail(ex);
+		}
+	}
+
+	/** Stops the node if its storage fails. All other exceptions are defects. */
+	private void fail(RuntimeException ex) {
+		if (!(ex instanceof StorageException ofStorage)) {
 			throw defect(ex);
 		}
+		stop("stopped: " + this.storage.reasonToStop(ofStorage, isUp()));
 	}
 
 	private InvariantViolation defect(RuntimeException ex) {

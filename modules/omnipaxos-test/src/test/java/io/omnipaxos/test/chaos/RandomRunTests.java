@@ -51,6 +51,11 @@ class RandomRunTests {
 	}
 
 	@Test
+	void holdsIfALeaderFailsToReadDuringAWrite() {
+		assertThat(new RandomRun(1799184154696L, Profile.ALL, 0).run().entries()).isPositive();
+	}
+
+	@Test
 	@EnabledIfSystemProperty(named = "omnipaxos.seed", matches = "\\d+")
 	void holdsForTheSeedThatIsAskedFor() {
 		Profile profile = Profile.named(System.getProperty(PROFILE, "all"));
