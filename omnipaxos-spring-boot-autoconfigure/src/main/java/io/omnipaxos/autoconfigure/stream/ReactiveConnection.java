@@ -3,7 +3,6 @@ package io.omnipaxos.autoconfigure.stream;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,6 @@ import java.util.function.Function;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
 import reactor.core.publisher.Sinks.EmitFailureHandler;
 
@@ -24,8 +22,9 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Writes a stream with WebFlux. A server only subscribes to a part of the body after it
- * has sent the previous one. So that subscription is what makes the connection ready.
- * Netty subscribes sooner, so its channel must also be writable.
+ * has sent the previous one. So an empty part follows each write, and the subscription to
+ * it makes the connection ready. Netty subscribes sooner, so its channel must also be
+ * writable.
  */
 final class ReactiveConnection implements Connection {
 
@@ -48,10 +47,10 @@ final class ReactiveConnection implements Connection {
 
 	private final CompletableFuture<Listener> listener = new CompletableFuture<>();
 
-	/** Only one part at a time is unwritten, as a filter may subscribe to all at once. */
+	/** No part waits for its bytes, so even a filter's flatMap keeps their order. */
 	private final Sinks.Many<Mono<DataBuffer>> parts = Sinks.many().unicast().onBackpressureBuffer();
 
-	private volatile @Nullable MonoSink<DataBuffer> next;
+	private volatile boolean ready = true;
 
 	private volatile boolean over;
 
@@ -77,40 +76,32 @@ final class ReactiveConnection implements Connection {
 
 	@Override
 	public boolean isReady() {
-		return !this.answer.isDone() || this.next != null;
+		return this.ready;
 	}
 
 	@Override
 	public void write(byte[] bytes) {
-		DataBuffer buffer = this.response.bufferFactory().wrap(bytes);
-		if (this.answer.isDone()) {
-			takeNext().success(buffer);
-		}
-		else {
-			this.parts.emitNext(Mono.just(buffer), EmitFailureHandler.FAIL_FAST);
+		this.ready = false;
+		this.parts.emitNext(Mono.just(this.response.bufferFactory().wrap(bytes)), EmitFailureHandler.FAIL_FAST);
+		this.parts.emitNext(Mono.fromRunnable(this::taken), EmitFailureHandler.FAIL_FAST);
+		if (!this.answer.isDone()) {
 			this.answer.complete(Mono.defer(() -> this.response.writeAndFlushWith(this.parts.asFlux())));
 		}
-		this.parts.emitNext(Mono.create(this::await), EmitFailureHandler.FAIL_FAST);
+	}
+
+	private void taken() {
+		if (this.netty != null) {
+			this.netty.whenWritable(this::becomeReady);
+		}
+		else {
+			becomeReady();
+		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void await(MonoSink<DataBuffer> part) {
-		Runnable ready = () -> {
-			this.next = part;
-			this.listener.thenAccept(Listener::onReady);
-		};
-		if (this.netty != null) {
-			this.netty.whenWritable(ready);
-		}
-		else {
-			ready.run();
-		}
-	}
-
-	private MonoSink<DataBuffer> takeNext() {
-		MonoSink<DataBuffer> part = Objects.requireNonNull(this.next);
-		this.next = null;
-		return part;
+	private void becomeReady() {
+		this.ready = true;
+		this.listener.thenAccept(Listener::onReady);
 	}
 
 	/** WebFlux does not tell the protocol. */
@@ -154,7 +145,6 @@ final class ReactiveConnection implements Connection {
 				return null;
 			});
 		}
-		takeNext().success();
 		this.parts.emitComplete(EmitFailureHandler.FAIL_FAST);
 	}
 
