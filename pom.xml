@@ -57,22 +57,23 @@
 		<revision>0.1.0-SNAPSHOT</revision>
 		<!-- The address of the public repository, which a release needs. -->
 		<repository.url/>
+		<!-- That of Spring Boot. Applications that use a release on Java 17 must be able to take the next one. -->
 		<java.version>17</java.version>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
-		<spring-boot.version>4.2.0</spring-boot.version>
-		<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
-		<kotlin.version>2.4.21</kotlin.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
+		<spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
+		<kotlin.version>2.5.0</kotlin.version>
 		<archunit.version>1.5.1</archunit.version>
-		<shedlock.version>7.10.1</shedlock.version>
-		<bucket4j.version>8.21.0</bucket4j.version>
+		<shedlock.version>7.12.0</shedlock.version>
+		<bucket4j.version>8.24.0</bucket4j.version>
 		<!-- The latest release whose tests are published. -->
 		<bucket4j-tests.version>8.19.0</bucket4j-tests.version>
-		<checker-qual.version>3.55.1</checker-qual.version>
+		<checker-qual.version>4.5.0</checker-qual.version>
 		<jctools.version>4.0.7</jctools.version>
-		<rocksdb.version>11.8.1</rocksdb.version>
+		<rocksdb.version>11.14.0</rocksdb.version>
 		<kubernetes.version>27.0.1</kubernetes.version>
-		<error-prone.version>2.42.0</error-prone.version>
+		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
 		<!--
@@ -292,7 +293,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.6.1</version>
+					<version>3.7.0</version>
 					<configuration>
 						<includes>
 							<include>**/*Tests.java</include>
@@ -319,7 +320,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-failsafe-plugin</artifactId>
-					<version>3.6.1</version>
+					<version>3.7.0</version>
 					<configuration>
 						<systemPropertyVariables>
 							<java.util.concurrent.ForkJoinPool.common.parallelism>128</java.util.concurrent.ForkJoinPool.common.parallelism>
@@ -335,7 +336,7 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>exec-maven-plugin</artifactId>
-					<version>3.5.0</version>
+					<version>3.8.1</version>
 				</plugin>
 				<plugin>
 					<groupId>io.spring.javaformat</groupId>
@@ -348,7 +349,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>flatten-maven-plugin</artifactId>
-				<version>1.8.0</version>
+				<version>1.10.2</version>
 				<configuration>
 					<flattenMode>resolveCiFriendliesOnly</flattenMode>
 					<updatePomFile>true</updatePomFile>
@@ -374,7 +375,7 @@
 				<!-- The name that Java derives from the file of a jar, which programs on the module path already use. -->
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>build-helper-maven-plugin</artifactId>
-				<version>3.6.2</version>
+				<version>3.9.1</version>
 				<executions>
 					<execution>
 						<id>module-name</id>
@@ -395,7 +396,7 @@
 				<!-- An IDE shows the Javadoc from them. -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-source-plugin</artifactId>
-				<version>3.3.1</version>
+				<version>3.5.0</version>
 				<executions>
 					<execution>
 						<id>sources</id>
@@ -408,7 +409,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
-				<version>3.7.0</version>
+				<version>3.8.0</version>
 				<executions>
 					<execution>
 						<id>enforce</id>
@@ -418,7 +419,7 @@
 						<configuration>
 							<rules>
 								<requireMavenVersion>
-									<version>[3.8,)</version>
+									<version>[3.10,)</version>
 								</requireMavenVersion>
 								<requireJavaVersion>
 									<version>[17,)</version>
@@ -463,8 +464,8 @@
 			<!-- The tests of the starter with what the last build has compiled, on a late patch of Spring Boot 4.0. -->
 			<id>boot-4.0</id>
 			<properties>
-				<spring-boot.version>4.0.10</spring-boot.version>
-				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+				<spring-boot.version>4.0.11</spring-boot.version>
+				<spring-cloud-commons.version>5.0.6</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
@@ -473,8 +474,8 @@
 			<!-- The same on Spring Boot 4.1. -->
 			<id>boot-4.1</id>
 			<properties>
-				<spring-boot.version>4.1.2</spring-boot.version>
-				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+				<spring-boot.version>4.1.4</spring-boot.version>
+				<spring-cloud-commons.version>5.0.6</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
@@ -607,7 +608,8 @@
 									<compilerArgs combine.children="append">
 										<arg>-XDcompilePolicy=simple</arg>
 										<arg>--should-stop=ifError=FLOW</arg>
-										<arg>-Xplugin:ErrorProne</arg>
+										<!-- Long SQL reads better as a constant, and an anonymous class may explain its methods. -->
+										<arg>-Xplugin:ErrorProne -Xep:InlineFormatString:OFF -Xep:NotJavadoc:OFF</arg>
 									</compilerArgs>
 									<annotationProcessorPaths combine.self="override">
 										<path>

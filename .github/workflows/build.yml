@@ -22,8 +22,8 @@ jobs:
         java: [17, 25]
         command: [mvn -B -ntp verify, .ci/run]
         include:
-          - { os: windows-latest, java: 17, command: mvn -B -ntp verify }
-          - { os: macos-latest, java: 17, command: mvn -B -ntp verify }
+          - { os: windows-latest, java: 25, command: mvn -B -ntp verify }
+          - { os: macos-latest, java: 25, command: mvn -B -ntp verify }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -58,7 +58,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       # The script installs MySQL with it.
       - uses: mamba-org/setup-micromamba@v2
         with:

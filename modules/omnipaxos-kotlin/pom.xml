@@ -87,6 +87,8 @@
 					<javaParameters>true</javaParameters>
 					<args>
 						<arg>-Werror</arg>
+						<!-- The compiler has deprecated that version. -->
+						<arg>-Xsuppress-version-warnings</arg>
 						<arg>-Xjspecify-annotations=strict</arg>
 					</args>
 				</configuration>

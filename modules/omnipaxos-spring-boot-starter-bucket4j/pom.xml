@@ -37,8 +37,7 @@
 		<dependency>
 			<groupId>com.giffing.bucket4j.spring.boot.starter</groupId>
 			<artifactId>bucket4j-spring-boot-starter-context</artifactId>
-			<!-- Not every mirror has 0.14.0 of this part. -->
-			<version>0.14.0-RC1</version>
+			<version>0.14.0</version>
 			<optional>true</optional>
 			<exclusions>
 				<exclusion>

@@ -81,6 +81,7 @@ final class CallEvictions {
 	}
 
 	/** Returns those of a call whose caches Spring is resolving, if it is advised. */
+	@SuppressWarnings("ReferenceEquality")
 	static @Nullable CallEvictions of(CacheOperationInvocationContext<?> call) {
 		CallEvictions current = CURRENT.get();
 		return (current != null && current.invocation.getThis() == call.getTarget()

@@ -79,6 +79,7 @@ public final class OmniPaxosMessagingAutoConfiguration {
 
 	@Bean
 	@ConditionalOnBooleanProperty(name = ENABLED, matchIfMissing = true)
+	@SuppressWarnings("ReferenceEquality")
 	ApplicationListener<ContextRefreshedEvent> omniPaxosMessagingSetupCheck(ApplicationContext context) {
 		return (event) -> {
 			if (event.getApplicationContext() == context && !context.getBean(Broadcast.class).hasReceivers()) {

@@ -178,6 +178,7 @@ final class ClusterSession implements Session {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public synchronized void setAttribute(String name, @Nullable Object value) {
 		Object old = this.session.getAttribute(name);
 		if (value != old) {

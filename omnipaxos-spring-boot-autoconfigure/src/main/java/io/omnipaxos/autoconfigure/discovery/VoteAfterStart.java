@@ -42,6 +42,7 @@ final class VoteAfterStart implements SmartLifecycle, ApplicationListener<Applic
 
 	/** Also receives the events of child contexts. */
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent && event.getSource() == this.application) {
 			DaemonThread.after(this.longestRunners.toMillis(), TimeUnit.MILLISECONDS).execute(this::hasStarted);

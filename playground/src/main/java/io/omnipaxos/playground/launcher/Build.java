@@ -60,7 +60,7 @@ final class Build {
 				.start();
 		}
 		catch (IOException ex) {
-			throw new Failure("needs mvn: install Maven 3.8 or later. " + ex.getMessage());
+			throw new Failure("needs mvn: install Maven 3.10 or later. " + ex.getMessage());
 		}
 	}
 

@@ -37,6 +37,7 @@ public final class GradualWrite {
 
 	private @Nullable RuntimeException failure;
 
+	@SuppressWarnings("ReferenceEquality")
 	GradualWrite(ObjectShape shape, Object object, List<Map<String, ?>> large, JsonGenerator json,
 			BooleanSupplier inCommand) {
 		this.json = json;
