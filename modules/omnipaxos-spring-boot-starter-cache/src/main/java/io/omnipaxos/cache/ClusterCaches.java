@@ -193,6 +193,7 @@ final class ClusterCaches {
 		}
 
 		/** Compares native caches, as a manager may decorate a cache for each call. */
+		@SuppressWarnings("ReferenceEquality")
 		private Cache shared(Cache cache) {
 			Object local = cache.getNativeCache();
 			Shared known = this.caches.get(cache.getName());

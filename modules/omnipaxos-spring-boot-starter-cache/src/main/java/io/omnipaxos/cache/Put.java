@@ -31,6 +31,7 @@ record Put(int slot, long key, long digest) {
 	}
 
 	/** Returns no puts for a plain eviction. */
+	@SuppressWarnings("MixedMutabilityReturnType")
 	static List<Put> decode(List<Integer> slots) {
 		if (slots.size() < SLOTS || !slots.get(0).equals(slots.get(1))) {
 			return List.of();

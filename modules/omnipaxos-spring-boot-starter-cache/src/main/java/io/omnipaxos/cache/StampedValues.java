@@ -101,7 +101,7 @@ final class StampedValues {
 	 * @param began stamp from before the loader could read anything
 	 * @param loader completes with {@code null} to store nothing
 	 */
-	@SuppressWarnings("FutureReturnValueIgnored")
+	@SuppressWarnings({ "FutureReturnValueIgnored", "ReferenceEquality" })
 	CompletableFuture<@Nullable Object> load(Object key, long began,
 			Supplier<CompletableFuture<@Nullable Object>> loader) {
 		Load own = new Load(stamp(key, began), new CompletableFuture<>());

@@ -380,7 +380,7 @@ class EveryChangeTests {
 
 		@Override
 		public int hashCode() {
-			return Objects.hash(this.name);
+			return Objects.hashCode(this.name);
 		}
 
 	}

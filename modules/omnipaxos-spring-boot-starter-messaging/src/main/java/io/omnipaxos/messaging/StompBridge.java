@@ -54,6 +54,7 @@ final class StompBridge implements ExecutorChannelInterceptor {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
 		String destination = SimpMessageHeaderAccessor.getDestination(message.getHeaders());
 		if (destination == null || !isOriginal(message, channel)) {
@@ -71,6 +72,7 @@ final class StompBridge implements ExecutorChannelInterceptor {
 	}
 
 	/** Each instance makes its own copies for the sessions of a user. */
+	@SuppressWarnings("ReferenceEquality")
 	private boolean isOriginal(Message<?> message, MessageChannel channel) {
 		return SimpMessageHeaderAccessor.getMessageType(message.getHeaders()) == SimpMessageType.MESSAGE
 				&& (channel != this.brokerChannel || SimpMessageHeaderAccessor.getFirstNativeHeader(

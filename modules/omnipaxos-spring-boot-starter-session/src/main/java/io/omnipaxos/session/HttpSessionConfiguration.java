@@ -34,6 +34,7 @@ class HttpSessionConfiguration extends SpringHttpSessionConfiguration {
 
 	@Bean
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public SessionEventHttpSessionListenerAdapter sessionEventHttpSessionListenerAdapter() {
 		List<HttpSessionListener> listeners = listeners();
 		return new SessionEventHttpSessionListenerAdapter(listeners) {

@@ -77,6 +77,7 @@ final class ListenerSession implements HttpSession {
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void setAttribute(String name, @Nullable Object value) {
 		change((session) -> {
 			Object old = session.getAttribute(name);

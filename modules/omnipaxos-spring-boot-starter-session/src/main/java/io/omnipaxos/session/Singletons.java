@@ -39,6 +39,7 @@ final class Singletons {
 	}
 
 	/** Scoped proxies and repositories are the products of factory beans. */
+	@SuppressWarnings("ReferenceEquality")
 	private boolean is(String name, Object object) {
 		Object singleton = this.beans.getSingleton(name);
 		if (singleton instanceof FactoryBean<?> factory) {

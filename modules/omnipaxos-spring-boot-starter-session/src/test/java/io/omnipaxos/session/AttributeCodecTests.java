@@ -96,6 +96,7 @@ class AttributeCodecTests {
 	}
 
 	@Test
+	@SuppressWarnings("ReferenceEquality")
 	void proxyOfASingletonIsStoredByItsNameAndOtherProxiesAreRefused() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		Object service = new ProxyFactory(new Gadget()).getProxy();

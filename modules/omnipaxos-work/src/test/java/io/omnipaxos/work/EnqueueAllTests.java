@@ -88,8 +88,8 @@ class EnqueueAllTests {
 		assertThat(this.log.indexes().decided() - before).isLessThan(100);
 		answer(this.work.resume("book"));
 		assertThat(ids).extracting((id) -> answer(this.work.result(id, Integer.class))).isEqualTo(numbers);
-		assertThat(this.calls.stream().sorted(Comparator.comparing((number) -> number % CUSTOMERS)))
-			.isEqualTo(numbers.stream().sorted(Comparator.comparing((number) -> number % CUSTOMERS)).toList());
+		assertThat(this.calls.stream().sorted(Comparator.comparingInt((number) -> number % CUSTOMERS)))
+			.isEqualTo(numbers.stream().sorted(Comparator.comparingInt((number) -> number % CUSTOMERS)).toList());
 		assertThat(answer(this.work.enqueueAll("book", List.of()))).isEmpty();
 	}
 

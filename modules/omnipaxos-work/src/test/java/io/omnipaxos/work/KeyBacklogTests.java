@@ -76,6 +76,7 @@ class KeyBacklogTests {
 	}
 
 	@Test
+	@SuppressWarnings("DistinctVarargsChecker")
 	void workflowsThatRestartQueueBehindIt() {
 		List<String> ids = IntStream.range(0, KeyLimits.LONG_QUEUE + IN_TABLE).mapToObj("ann-%d"::formatted).toList();
 		try (WorkCluster cluster = new WorkCluster(database(), SMALL, this.ledger)) {

@@ -76,6 +76,7 @@ final class StartTable {
 	 * Adds starts to the current transaction.
 	 * @return keys of their rows, or none if the transaction can't write any
 	 */
+	@SuppressWarnings("MixedMutabilityReturnType")
 	List<String> add(List<String> starts) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()
 				|| !TransactionSynchronizationManager.hasResource(this.tables.dataSource())

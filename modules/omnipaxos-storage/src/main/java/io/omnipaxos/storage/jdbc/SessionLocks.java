@@ -107,6 +107,7 @@ final class SessionLocks implements Attendance {
 				.collect(Collectors.joining(" and "));
 		}
 
+		@SuppressWarnings("MixedMutabilityReturnType")
 		Set<NodeId> take(List<NodeId> instances, ResultSet row) throws SQLException {
 			this.locked = row.getBoolean(instances.size() + 1);
 			if (!this.locked) {

@@ -97,6 +97,7 @@ public record Listings(Calls calls, Setup setup, Lookups lookups) {
 	 * tell which ones are worth a query.
 	 * @param cause the {@linkplain Fault#cause cause} that they must have, if any
 	 */
+	@SuppressWarnings("MixedMutabilityReturnType")
 	static List<Selection> selections(Reports reports, WorkFilter filter, @Nullable String cause) {
 		Archive archive = reports.table().archive;
 		if (archive == null || archive.evictions() == 0) {

@@ -127,6 +127,7 @@ public final class DeclaredTypes {
 	 * A call has the last class that was loaded before it, and the name directly before
 	 * that.
 	 */
+	@SuppressWarnings("MixedMutabilityReturnType")
 	private Map<String, Set<Class<?>>> find(Class<?> own) throws ClassNotFoundException {
 		Map<String, Set<Class<?>>> found = new HashMap<>();
 		if (this.texts.values().stream().noneMatch((text) -> text.contains(Steps.class.descriptorString()))) {

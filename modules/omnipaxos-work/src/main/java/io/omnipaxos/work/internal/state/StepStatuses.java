@@ -39,7 +39,7 @@ public final class StepStatuses {
 			.sorted(Map.Entry.comparingByValue(
 					Comparator.<Step, Boolean>comparing((step) -> step.after() == null && step.kind() != Kind.RUN)
 						.thenComparing((step) -> step.kind() != Kind.ANSWER && step.kind() != Kind.MESSAGE)
-						.thenComparing(Step::end)))
+						.thenComparingLong(Step::end)))
 			.toList();
 		if (!open.isEmpty()) {
 			return open;
