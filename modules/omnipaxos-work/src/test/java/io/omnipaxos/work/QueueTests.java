@@ -51,9 +51,9 @@ class QueueTests {
 	@Test
 	@Tag("full")
 	void aBacklogBlocksNoOtherMethodAndEveryNodeSeesIt() {
-		answer(this.cluster.stop(1));
-		answer(this.cluster.stop(2));
+		IntStream.range(0, 3).forEach((node) -> answer(this.cluster.stop(node)));
 		this.cluster.runner(0).virtualThreads(false);
+		this.cluster.startAgain(0);
 		IntStream.range(0, 230)
 			.mapToObj((to) -> this.work.start("m" + to, "send", "ann"))
 			.toList()
