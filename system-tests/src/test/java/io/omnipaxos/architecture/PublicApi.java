@@ -38,7 +38,8 @@ record PublicApi(Map<String, Type> types) {
 		Map<String, Type> types = new TreeMap<>();
 		Type type = null;
 		for (String line : text.lines().toList()) {
-			String stripped = line.replace(" {", "").strip();
+			// The javap of Java 17 prints some exceptions with slashes.
+			String stripped = line.replace(" {", "").replace('/', '.').strip();
 			if (line.startsWith(" ") || line.startsWith("\t")) {
 				if (type != null && !OF_EVERY_OBJECT.matcher(stripped).matches()) {
 					type.members().add(stripped);

@@ -1,5 +1,6 @@
 package io.omnipaxos.earliest;
 
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -26,9 +27,15 @@ class LinkageTests {
 			.filter((type) -> !type.getSimpleName().equals("ConfiguredTimeout"))
 			.flatMap((type) -> type.getAccessesFromSelf().stream())
 			.filter((access) -> MANAGED.matcher(access.getTargetOwner().getName()).matches())).isNotEmpty()
-			.filteredOn((access) -> access.getTarget().resolveMember().isEmpty())
+			.filteredOn((access) -> access.getTarget().resolveMember().isEmpty() && !isOfObject(access))
 			.map(JavaAccess::getDescription)
 			.isEmpty();
+	}
+
+	/** Newer compilers name an interface as the owner, in which ArchUnit finds none. */
+	private static boolean isOfObject(JavaAccess<?> access) {
+		String member = access.getTarget().getFullName().substring(access.getTargetOwner().getName().length());
+		return Set.of(".getClass()", ".hashCode()", ".toString()", ".equals(java.lang.Object)").contains(member);
 	}
 
 }
