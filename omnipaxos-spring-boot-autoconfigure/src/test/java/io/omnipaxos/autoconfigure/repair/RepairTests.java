@@ -66,9 +66,12 @@ class RepairTests {
 			context.getBean(RepairMetrics.class).bindTo(meters);
 			assertThat(repair.scrub().request().join().outcome()).isEqualTo(Scrub.Outcome.CLEAN);
 
-			flip("word 7.");
-
-			assertThat(repair.scrub().request().join().outcome()).isEqualTo(Scrub.Outcome.DAMAGED);
+			// A late compaction heals the page from the cache, and a commit writes it.
+			await().untilAsserted(() -> {
+				log.append("another word").join();
+				flip("word 7.");
+				assertThat(repair.scrub().request().join().outcome()).isEqualTo(Scrub.Outcome.DAMAGED);
+			});
 			assertThat(meters.get("omnipaxos.scrub.damaged").gauge().value()).isOne();
 			await().untilAsserted(
 					() -> assertThat(String.valueOf(context.getBean(ProgressWatch.class).health().reason(log)))
