@@ -3,14 +3,15 @@ package io.omnipaxos.sample.kv;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -98,13 +99,15 @@ final class ContainerImage {
 				? Path.of(this.stages.get(arguments.get(0).substring("--from=".length())) + arguments.get(1))
 				: this.context.resolve(arguments.get(0));
 		Path target = this.workingDirectory.resolve(inside(arguments.get(arguments.size() - 1))).normalize();
-		if (Files.isDirectory(source)) {
-			FileSystemUtils.copyRecursively(source, target);
-		}
-		else {
-			Path file = Files.isDirectory(target) ? target.resolve(source.getFileName()) : target;
-			Files.createDirectories(file.getParent());
-			Files.copy(source, file);
+		boolean intoDirectory = !Files.isDirectory(source) && Files.isDirectory(target);
+		Path copy = intoDirectory ? target.resolve(source.getFileName()) : target;
+		try (Stream<Path> files = Files.walk(source)) {
+			for (Path file : files.filter(Files::isRegularFile).toList()) {
+				Path copied = copy.resolve(source.relativize(file));
+				Files.createDirectories(copied.getParent());
+				// COPY keeps the time of a file, which the cache of classes checks.
+				Files.copy(file, copied, StandardCopyOption.COPY_ATTRIBUTES);
+			}
 		}
 	}
 
