@@ -464,8 +464,8 @@
 			<!-- The tests of the starter with what the last build has compiled, on a late patch of Spring Boot 4.0. -->
 			<id>boot-4.0</id>
 			<properties>
-				<spring-boot.version>4.0.11</spring-boot.version>
-				<spring-cloud-commons.version>5.0.6</spring-cloud-commons.version>
+				<spring-boot.version>4.0.10</spring-boot.version>
+				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
@@ -474,8 +474,8 @@
 			<!-- The same on Spring Boot 4.1. -->
 			<id>boot-4.1</id>
 			<properties>
-				<spring-boot.version>4.1.4</spring-boot.version>
-				<spring-cloud-commons.version>5.0.6</spring-cloud-commons.version>
+				<spring-boot.version>4.1.2</spring-boot.version>
+				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
