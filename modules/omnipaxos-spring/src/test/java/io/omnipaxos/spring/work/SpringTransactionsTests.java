@@ -355,6 +355,9 @@ class SpringTransactionsTests {
 	void theOldRowsOfAWorkflowThatRestartsAreRemoved() {
 		get(this.work.start("endless", Orders::renew, 1));
 		Awaitility.await().until(() -> "go".equals(get(this.work.status("endless")).orElseThrow().step()));
+		// Until the method has stopped at that step, its rows may still be needed.
+		Awaitility.await()
+			.until(() -> get(this.work.status("endless")).orElseThrow().state() == WorkStatus.State.WAITING);
 		assertThat(this.jdbc.update("UPDATE omnipaxos_work_step SET created_at = 0")).isEqualTo(2);
 
 		new StartRelay(WorkTables.of(this.manager, "default", false), this.runner).removeOldSteps();
