@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.actuate;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnWebExposure;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.repair.SelfRepair;
@@ -11,7 +12,6 @@ import io.omnipaxos.spring.internal.tables.NodeTables;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -44,7 +44,7 @@ public final class OmniPaxosEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = WebExtensionBackOff.OWN_EXTENSION)
-	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	@ConditionalOnWebExposure
 	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
 		return new OmniPaxosEndpointWebExtension(endpoint, node);
 	}

@@ -2,12 +2,12 @@ package io.omnipaxos.autoconfigure.work;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnWebExposure;
 import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.work.WorkRunner;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -46,7 +46,7 @@ public final class OmniPaxosWorkActuatorAutoConfiguration {
 		@Bean
 		@ConditionalOnBean(DurableWorkEndpoint.class)
 		@ConditionalOnMissingBean
-		@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+		@ConditionalOnWebExposure
 		DurableWorkEndpointWebExtension omniPaxosWorkEndpointWebExtension(DurableWorkEndpoint endpoint) {
 			return new DurableWorkEndpointWebExtension(endpoint);
 		}
