@@ -461,17 +461,17 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The tests of the starter with what the last build has compiled, on a late patch of Spring Boot 4.0. -->
+			<!-- The tests of the starter with what the last build has compiled, on an early patch of Spring Boot 4.0, which has Jackson 3.0. -->
 			<id>boot-4.0</id>
 			<properties>
-				<spring-boot.version>4.0.10</spring-boot.version>
+				<spring-boot.version>4.0.3</spring-boot.version>
 				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
 		<profile>
-			<!-- The same on Spring Boot 4.1. -->
+			<!-- The same on a late patch of Spring Boot 4.1. -->
 			<id>boot-4.1</id>
 			<properties>
 				<spring-boot.version>4.1.2</spring-boot.version>

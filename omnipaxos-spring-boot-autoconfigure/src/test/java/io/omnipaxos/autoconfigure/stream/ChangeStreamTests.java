@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.stream;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
+import io.netty.handler.codec.http2.Http2Connection;
 import io.omnipaxos.autoconfigure.stream.Notes.Note;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
@@ -157,6 +159,9 @@ class ChangeStreamTests {
 	@Test
 	void aShutdownOfNettyDoesNotWaitForAFullSocketOfHttp2() throws IOException {
 		start(Server.WEBFLUX, "server.http2.enabled=true", "omnipaxos.change-streams.write-timeout=2s");
+		String netty = Http2Connection.class.getPackage().getImplementationVersion();
+		assumeTrue(ModuleDescriptor.Version.parse(netty).compareTo(ModuleDescriptor.Version.parse("4.2.19")) >= 0,
+				"This Netty does not end a shutdown when a socket closes with active streams");
 		Notes.fill(this.log, 6);
 		WebServer server = ((WebServerApplicationContext) this.context).getWebServer();
 		SocketClient stalled = SocketClient.overHttp2(server.getPort(), "/all", ANN.substring(ANN.indexOf("Basic")));
