@@ -6,8 +6,8 @@ import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.autoconfigure.work.OmniPaxosWorkActuatorAutoConfiguration;
 import io.omnipaxos.autoconfigure.work.OmniPaxosWorkAutoConfiguration;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.work.Durable;
 import io.omnipaxos.test.internal.Timings;
+import io.omnipaxos.work.Durable;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
