@@ -43,6 +43,12 @@ class ProductionIT {
 
 	private static final String REBUILT = "has built its tables again";
 
+	/**
+	 * A small snapshot is a single page, which H2 writes again from memory every few
+	 * seconds. That heals most flips before a scrub has confirmed them.
+	 */
+	private static final int MAX_FLIPS = 50;
+
 	private final long seed = Long.getLong("production.seed", System.currentTimeMillis());
 
 	private final Random random = new Random(this.seed);
@@ -126,14 +132,17 @@ class ProductionIT {
 		return round.get(count % round.size());
 	}
 
-	/** A snapshot or H2 may rewrite a flipped bit before a check, but not each time. */
+	/**
+	 * Repeats a flip that was healed before a repair. Each attempt aims at the same text,
+	 * so it fails if the previous flip is still in the file.
+	 */
 	private void strike(ProductionFault fault, ProductionCluster cluster, List<ProductionMachine> victims,
 			KvWorkload workload) throws IOException {
 		ProductionMachine victim = victims.get(this.random.nextInt(victims.size()));
-		Random details = new Random(this.random.nextLong());
+		long details = this.random.nextLong();
 		long before = repairsOf(cluster);
-		for (int attempt = 0; attempt < 4; attempt++) {
-			Recovery recovery = recover(fault, cluster, victim, workload, details);
+		for (int attempt = 0; attempt < MAX_FLIPS; attempt++) {
+			Recovery recovery = recover(fault, cluster, victim, workload, new Random(details));
 			if (!fault.flipsABit() || repairsOf(cluster) > before) {
 				this.recoveries.add(recovery);
 				return;

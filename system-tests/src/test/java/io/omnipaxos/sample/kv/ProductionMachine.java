@@ -168,6 +168,7 @@ final class ProductionMachine implements AutoCloseable {
 		try (RandomAccessFile file = new RandomAccessFile(database().toFile(), "rw")) {
 			String all = Files.readString(database(), StandardCharsets.ISO_8859_1);
 			List<MatchResult> copies = text.matcher(all).results().toList();
+			assertThat(copies).as("copies of %s without an unrepaired flip on %s", text, this).isNotEmpty();
 			for (MatchResult copy : copies) {
 				file.seek(copy.end() - 1L);
 				file.write(all.charAt(copy.end() - 1) ^ (1 << random.nextInt(3)));
