@@ -397,6 +397,10 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-source-plugin</artifactId>
 				<version>3.5.0</version>
+				<configuration>
+					<!-- The check for changes reads all of the license's directory, where other modules delete files meanwhile. -->
+					<forceCreation>true</forceCreation>
+				</configuration>
 				<executions>
 					<execution>
 						<id>sources</id>
