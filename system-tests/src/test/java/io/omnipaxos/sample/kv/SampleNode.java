@@ -151,6 +151,11 @@ class SampleNode implements AutoCloseable {
 	/** Suspends the process until {@link #resume}. Its connections stay open. */
 	void pause() {
 		signal("STOP");
+		// On Linux, all threads keep running until one of them has taken the signal.
+		Path status = Path.of("/proc", Long.toString(running().pid()), "status");
+		await().atMost(STOP_TIMEOUT)
+			.pollInterval(Duration.ofMillis(1))
+			.until(() -> !Files.exists(status) || Files.readString(status).contains("(stopped)"));
 	}
 
 	void resume() {
