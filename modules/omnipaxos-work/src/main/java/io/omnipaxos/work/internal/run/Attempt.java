@@ -184,6 +184,7 @@ public final class Attempt {
 		Setup setup = journal.host.setup();
 		Claimant claimant = new Claimant(journal.work.method(), journal.queuedSteps);
 		claimant.bind();
+		claimant.onChange(() -> journal.host.runs().queued.update(journal));
 		journal.stepReached = journal.hasCalled ? setup.clock.millis() : 0;
 		TimeLimit.watch(current, claimant);
 		Rate rate = journal.isUndoing(current) ? null : journal.rate.getAndSet(null);
@@ -334,6 +335,7 @@ public final class Attempt {
 		this.branch.step = this.name;
 		this.journal.attempts.add(this);
 		try {
+			this.journal.host.runs().queued.update(this.journal);
 			return this.call.run(step);
 		}
 		catch (Exception ex) {

@@ -178,6 +178,7 @@ public final class Journal {
 	void close() {
 		this.branch.remove();
 		this.branchThreads.shutdown();
+		this.host.runs().queued.remove(this);
 	}
 
 	/** Returns the branch of the calling thread, if it may call a step. */

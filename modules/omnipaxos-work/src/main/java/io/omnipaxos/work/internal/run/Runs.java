@@ -20,6 +20,8 @@ public final class Runs {
 	/** The runs in progress, by the ids of their works. */
 	public final Map<String, Journal> inProgress = new ConcurrentHashMap<>();
 
+	public final QueuedRuns queued = new QueuedRuns();
+
 	/** The runs whose branches wait for children, by the ids of the children. */
 	public final Map<String, WaitingBranches> parents = new ConcurrentHashMap<>();
 

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 import io.omnipaxos.work.internal.FairQueue;
@@ -202,10 +201,10 @@ final class Dispatcher {
 	/**
 	 * Returns how many works of a method this worker should hold. An idle method has the
 	 * room of an idle worker, so that most rooms stay the same from report to report.
-	 * @param blocked counts its runs that wait for a connection. With virtual threads,
+	 * @param blocked how many of its runs wait for a connection. With virtual threads,
 	 * one worker would otherwise take a whole backlog that others could run
 	 */
-	Room room(String method, IntSupplier blocked) {
+	Room room(String method, int blocked) {
 		Slots slots = this.jobs.get(method);
 		boolean shared = sharesSlots(method);
 		int all = shared ? this.concurrency : this.threads;
@@ -214,7 +213,7 @@ final class Dispatcher {
 				: all - (shared ? this.takenSlots : this.takenThreads);
 		int now = Math.max(own + Math.max(free, isNext(method) ? 1 : 0), shared ? this.minSlots : RESERVE);
 		if (!shared && now > FIRST_ROOM) {
-			int active = (own >= FIRST_ROOM / 2) ? own - blocked.getAsInt() : 0;
+			int active = (own >= FIRST_ROOM / 2) ? own - blocked : 0;
 			now = Math.min(now, Math.max(FIRST_ROOM, 2 * Integer.highestOneBit(Math.max(0, active))));
 		}
 		return (slots == null) ? new Room(now, 0)

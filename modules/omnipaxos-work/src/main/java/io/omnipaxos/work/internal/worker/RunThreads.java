@@ -281,11 +281,7 @@ public final class RunThreads {
 	}
 
 	synchronized Room room(String method) {
-		Room room = this.dispatcher.room(method,
-				() -> (int) this.node.inProgress.values()
-					.stream()
-					.filter((run) -> run.isQueued() && run.work.method().equals(method))
-					.count());
+		Room room = this.dispatcher.room(method, this.node.queued.count(method));
 		return new Room(room.now() + this.slotless.getOrDefault(method, 0), room.prefetched());
 	}
 

@@ -76,7 +76,7 @@ class DispatcherTests {
 		this.dispatcher = new Dispatcher(8, 3, 200, JOBS, () -> 0);
 		add("export", 100, HOUR);
 		add("mail", 1, HOUR);
-		assertThat(this.dispatcher.room("mail", () -> 0).total()).isEqualTo(3);
+		assertThat(this.dispatcher.room("mail", 0).total()).isEqualTo(3);
 
 		add("mail", 100, HOUR);
 
@@ -192,10 +192,10 @@ class DispatcherTests {
 	@Test
 	void theRoomForThousandsOfThreadsOnlyGrowsWhileRunsMakeProgress() {
 		this.dispatcher = new Dispatcher(8, 1, 10_000, JOBS, () -> 0);
-		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(200);
+		assertThat(this.dispatcher.room("order", 0).total()).isEqualTo(200);
 		add("order", 1024, HOUR);
-		assertThat(this.dispatcher.room("order", () -> 0).total()).isEqualTo(2048);
-		assertThat(this.dispatcher.room("order", () -> 1017).total()).isEqualTo(200);
+		assertThat(this.dispatcher.room("order", 0).total()).isEqualTo(2048);
+		assertThat(this.dispatcher.room("order", 1017).total()).isEqualTo(200);
 	}
 
 	private void add(String method, int count, int duration) {

@@ -307,7 +307,7 @@ final class SimulatedWorkers {
 				return;
 			}
 			this.returning.addAll(this.dispatcher.surplus());
-			ReportedRooms.Change change = this.rooms.compare((method) -> this.dispatcher.room(method, () -> 0));
+			ReportedRooms.Change change = this.rooms.compare((method) -> this.dispatcher.room(method, 0));
 			if (change.urgent() || !this.ended.isEmpty() || !this.returning.isEmpty() || !this.uncounted.isEmpty()) {
 				long time = SimulatedWorkers.this.now;
 				send(new Report(this.number, ++this.reports, change.rooms(),
