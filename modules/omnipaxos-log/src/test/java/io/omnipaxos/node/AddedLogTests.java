@@ -7,16 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 
 import io.omnipaxos.core.LogEntry;
-import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
@@ -45,11 +43,8 @@ class AddedLogTests {
 
 	private final Map<Long, OmniPaxosNode> nodes = new TreeMap<>();
 
-	/** Delivers the ticks of node 4. */
-	private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-
-	/** Completes when the ticks may continue. */
-	private volatile CompletableFuture<Void> ticks = CompletableFuture.completedFuture(null);
+	/** Completes when the thread of a log that was held may continue. */
+	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
 	/** Node 3 was replaced by node 4 before the release is deployed. */
 	AddedLogTests() {
@@ -63,9 +58,8 @@ class AddedLogTests {
 
 	@AfterEach
 	void stop() {
-		this.ticks.complete(null);
+		this.released.complete(null);
 		this.nodes.values().forEach((node) -> node.stop(Duration.ZERO));
-		this.scheduler.shutdown();
 	}
 
 	@Test
@@ -154,27 +148,26 @@ class AddedLogTests {
 	void aMemberThatIsAboutToBeginItDoesNotSayThatItWaits() {
 		upgrade(1);
 		upgrade(4);
-		log(1, OLD).setPriority(1);
-		await().until(() -> log(4, OLD).leader().equals(Optional.of(new NodeId(1))));
 		await().until(() -> Objects.requireNonNull(this.nodes.get(4L)).isAwaited(ADDED.name()));
-		// Node 4 needs ticks to ask the leader about its disk, and takes no entry before.
-		resultOf(log(4, OLD).append("consulted"));
-		this.ticks = new CompletableFuture<>();
+		// Only this log is held, so the other one can still catch up after an election.
 		CompletableFuture<Void> held = new CompletableFuture<>();
-		this.scheduler.execute(() -> {
+		replica(4, ADDED).command((core) -> {
 			held.complete(null);
-			this.ticks.join();
+			this.released.join();
 		});
 		resultOf(held);
 		upgrade(2);
-		await().until(() -> log(4, OLD).status().configuration().configurationId() == 3);
+		// The status may name the configuration before the node has published the change.
+		await().until(() -> Objects.requireNonNull(replica(4, OLD).view().membership())
+			.configuration()
+			.configurationId() == 3);
 
 		byte[] question = "{\"introduced\":{},\"known\":{}}".getBytes(StandardCharsets.UTF_8);
 		PeerExchange exchange = Objects.requireNonNull(this.nodes.get(1L)).exchange();
 		byte[] report = resultOf(exchange.ask(new NodeId(4), "members", question, PATIENCE));
 		assertThat(log(4, ADDED).indexes().accepted()).isZero();
 		assertThat(new String(report, StandardCharsets.UTF_8)).doesNotContain("\"untouched\":true");
-		this.ticks.complete(null);
+		this.released.complete(null);
 		resultOf(log(4, ADDED).append("first"));
 	}
 
@@ -187,12 +180,9 @@ class AddedLogTests {
 		OmniPaxosNode.Builder builder = OmniPaxosNode
 			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2, 3), Timings.server(new NodeId(pid))))
 			.storage(this.disks.computeIfAbsent(pid, (unknown) -> new Disk()))
-			.transport(new Silent())
+			.transport(this.network.transport())
 			.tickInterval(Timings.TICK);
 		List.of(logs).forEach(builder::log);
-		if (pid == 4) {
-			builder.scheduler(this.scheduler);
-		}
 		OmniPaxosNode node = builder.build();
 		this.nodes.put(pid, node);
 		node.start();
@@ -210,6 +200,10 @@ class AddedLogTests {
 		return Objects.requireNonNull(this.nodes.get(pid)).log(type);
 	}
 
+	private Replica replica(long pid, EntryType<String> type) {
+		return ((DefaultReplicatedLog<?>) log(pid, type)).replica();
+	}
+
 	private List<String> valuesOf(long pid, EntryType<String> type, long decided) {
 		resultOf(log(pid, type).awaitDecided(decided));
 		List<String> values = new ArrayList<>();
@@ -219,22 +213,6 @@ class AddedLogTests {
 			}
 		}
 		return values;
-	}
-
-	/** Hides the added log from the nodes while ticks are delayed. */
-	private final class Silent extends TransportDecorator {
-
-		Silent() {
-			super(AddedLogTests.this.network.transport());
-		}
-
-		@Override
-		public void send(String log, List<Envelope> messages) {
-			if (AddedLogTests.this.ticks.isDone() || !log.equals(ADDED.name())) {
-				super.send(log, messages);
-			}
-		}
-
 	}
 
 }
