@@ -104,6 +104,9 @@ public final class Journal {
 	/** How many of its steps wait for a connection. */
 	final AtomicInteger queuedSteps = new AtomicInteger();
 
+	/** Whether {@link QueuedRuns} has forgotten this run. */
+	volatile boolean uncounted;
+
 	/** Keeps the rate of the method, until the first step has taken it. */
 	public final AtomicReference<@Nullable Rate> rate = new AtomicReference<>();
 

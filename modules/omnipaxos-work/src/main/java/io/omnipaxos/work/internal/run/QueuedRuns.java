@@ -20,11 +20,15 @@ public final class QueuedRuns {
 	/** Call this after a step of a run has begun, ended, begun to wait, or waited. */
 	void update(Journal run) {
 		// The map orders the calls of a run's branches, so the last one sees all changes.
-		of(run.work.method()).compute(run, (same, before) -> run.isQueued() ? true : null);
+		of(run.work.method()).compute(run, (same, before) -> (!run.uncounted && run.isQueued()) ? true : null);
 	}
 
-	/** Forgets a run that has ended, also if an error has cut its wait short. */
-	void remove(Journal run) {
+	/**
+	 * Forgets a run that has ended or was given up. That is final, although the thread of
+	 * one of its steps may live on, and wait again.
+	 */
+	public void remove(Journal run) {
+		run.uncounted = true;
 		of(run.work.method()).remove(run);
 	}
 

@@ -197,6 +197,7 @@ final class CancelledJobs {
 		}
 		run.host.tell(new RunCommand.Pause(ticket.id(), run.turn, true, true));
 		this.runs.inProgress.remove(ticket.id(), run);
+		this.runs.queued.remove(run);
 		if (run.turn == ticket.turn()) {
 			this.threads.finish(ticket);
 		}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
@@ -41,6 +42,8 @@ class QueuedRunsTests implements Host {
 	private final WorkTable table = new WorkTable();
 
 	private final List<Integer> counts = new ArrayList<>();
+
+	private final CompletableFuture<Claimant> claimant = new CompletableFuture<>();
 
 	private long index;
 
@@ -104,6 +107,20 @@ class QueuedRunsTests implements Host {
 	@Durable
 	void cutShort(String argument, Steps steps) {
 		steps.run("wait", (key) -> Claimant.current().beginWait());
+	}
+
+	/** The thread of a step that ignores its timeout outlives the run. */
+	@Test
+	void aRunThatHasEndedDoesNotCountThoughItsStepBeginsToWaitLater() throws Exception {
+		run("outlived");
+		this.claimant.join().beginWait();
+
+		assertThat(this.runs.queued.count(METHOD)).isZero();
+	}
+
+	@Durable
+	void outlived(String argument, Steps steps) {
+		steps.run("outlive", (key) -> this.claimant.complete(Claimant.current()));
 	}
 
 	private void note(String method) {
