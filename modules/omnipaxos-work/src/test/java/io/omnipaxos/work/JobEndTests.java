@@ -10,8 +10,10 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.work.WorkStatus.State;
+import io.omnipaxos.work.internal.Claimant;
 import io.omnipaxos.work.internal.Inspection;
 import io.omnipaxos.work.internal.method.Setup;
+import io.omnipaxos.work.internal.run.QueuedRuns;
 import io.omnipaxos.work.internal.state.Stuck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.omnipaxos.work.WorkCluster.answer;
 import static io.omnipaxos.work.WorkCluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 /** A job that hangs ends when it is cancelled. */
 @Tag("full")
@@ -51,6 +54,20 @@ class JobEndTests {
 
 		this.cluster.await(healthy, State.DONE);
 		assertThat(this.hooks.calls).hasSize(ids.size() + 1);
+	}
+
+	/** Otherwise its worker would take fewer jobs for as long as that thread waits. */
+	@Test
+	void aJobThatWasGivenUpDoesNotCountThoughItStillWaitsForAConnection() {
+		QueuedRuns queued = assertThat(this.work).extracting("runs.queued", type(QueuedRuns.class)).actual();
+		String id = answer(this.work.enqueue(Hooks::borrow, "deaf"));
+		patiently().until(() -> queued.count("hooks.borrow") == 1);
+		answer(this.work.cancel(id));
+
+		passUntilCancelled(List.of(id));
+
+		patiently().until(() -> queued.count("hooks.borrow") == 0);
+		assertThat(this.hooks.answers.hasQueuedThreads()).isTrue();
 	}
 
 	@ParameterizedTest
@@ -185,6 +202,12 @@ class JobEndTests {
 					}
 				}
 			}
+		}
+
+		@Durable
+		void borrow(String kind) throws InterruptedException {
+			Claimant.current().beginWait();
+			call(kind);
 		}
 
 		@Durable(perKey = 1)
