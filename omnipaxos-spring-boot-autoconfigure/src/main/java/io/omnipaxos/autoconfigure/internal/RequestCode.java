@@ -3,8 +3,8 @@ package io.omnipaxos.autoconfigure.internal;
 import java.util.Locale;
 
 /**
- * Reasons of failed web requests that are not a matter of the node's health. A released
- * code stays, see {@code names.txt}.
+ * Reasons of failed web requests that are not a matter of the node's health. The manual
+ * lists these codes, so they stay.
  */
 public enum RequestCode {
 
