@@ -57,8 +57,7 @@
 		<revision>0.1.0-SNAPSHOT</revision>
 		<!-- The address of the public repository, which a release needs. -->
 		<repository.url/>
-		<!-- That of Spring Boot. Applications that use a release on Java 17 must be able to take the next one. -->
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<spring-boot.version>4.2.1</spring-boot.version>
@@ -426,7 +425,7 @@
 									<version>[3.10,)</version>
 								</requireMavenVersion>
 								<requireJavaVersion>
-									<version>[17,)</version>
+									<version>[25,)</version>
 								</requireJavaVersion>
 								<dependencyConvergence/>
 								<banDuplicatePomDependencyVersions/>
