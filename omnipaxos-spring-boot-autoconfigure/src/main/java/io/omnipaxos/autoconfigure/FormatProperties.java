@@ -10,8 +10,9 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 /**
  * Configuration properties for the formats that a cluster writes.
  *
- * @param formatLevel Format level that the cluster should have. Every cluster rises to
- * level 8 automatically, and 7 only logs a warning.
+ * @param formatLevel Format level that the cluster should have: 8 or 11. An existing
+ * cluster keeps its level until this raises it, which ends the possibility of a rollback.
+ * A new cluster begins at 11 by default.
  */
 @ConfigurationProperties("omnipaxos.cluster")
 record FormatProperties(@Nullable Integer formatLevel) {

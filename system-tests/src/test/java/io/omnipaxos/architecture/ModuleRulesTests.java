@@ -166,18 +166,19 @@ class ModuleRulesTests {
 	/**
 	 * Public types in an internal package are for the neighbouring packages. Modules that
 	 * may use {@code objects}, which is all internal, or {@code test} may use all of it.
-	 * Every feature may ask for the releases in its cluster, for threads, safe text and
-	 * the protection of H2.
+	 * Every feature may ask for the releases and the format level of its cluster, for
+	 * threads, safe text and the protection of H2.
 	 */
 	@ParameterizedTest
 	@MethodSource("modules")
 	void internalPackagesAreKnownInTheirModuleOnly(String module) {
 		List<String> rooms = KNOWN_ROOMS.get(module);
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
-		String[] allowed = Stream.concat(
-				Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..", "io.omnipaxos.node.internal.release",
-						"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text", H2),
-				SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
+		String[] allowed = Stream
+			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..",
+					"io.omnipaxos.node.internal.release", "io.omnipaxos.support.internal.format",
+					"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text", H2),
+					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()
 			.should(dependOnClassesThat(

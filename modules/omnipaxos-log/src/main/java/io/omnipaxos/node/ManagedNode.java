@@ -66,10 +66,10 @@ public abstract sealed class ManagedNode permits OmniPaxosNode {
 	}
 
 	/**
-	 * Asks for a format level, which decides what the cluster may write. Every cluster
-	 * rises to level 8 automatically, which release 0.0.8 can read. Call it before the
-	 * start.
-	 * @param level 8, or 7, which only logs a warning
+	 * Asks for a format level, which decides what the cluster may write. An existing
+	 * cluster rises to it once all its nodes can read it, and never falls. A new cluster
+	 * begins at it, instead of at the newest level. Call it before the start.
+	 * @param level 11, or 8, which release 0.0.10 can read
 	 * @throws IllegalArgumentException if this release does not have that level
 	 */
 	public void formatLevel(int level) {

@@ -19,7 +19,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.SnapshotRule;
 import io.omnipaxos.node.internal.members.VoterRules;
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.NoTransport;
 import io.omnipaxos.node.internal.server.NodeRuntime;
@@ -58,6 +57,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			this.runtime.exchange().answerAs(builder.neighbour.runtime.exchange());
 			logs.forEach(builder.neighbour::pairWith);
 			this.runtime.stateRules().eraseLike(builder.neighbour.runtime.stateRules());
+			this.runtime.formatLevel().requestLike(builder.neighbour.runtime.formatLevel());
 		}
 	}
 
@@ -523,8 +523,7 @@ public final class OmniPaxosNode extends ManagedNode implements AutoCloseable {
 			Duration tick = Objects.requireNonNullElse(this.tickInterval, NodeTimeouts.DEFAULT_TICK);
 			return new NodeRuntime(this.clusterName, NodeTimeouts.applyTo(this.config, this.tickInterval), logs,
 					factory, this.transport, new TickSource(tick, this.scheduler), this.peerClock, this.listeners,
-					this.snapshots, this.keepForListeners, rules, fixed,
-					(this.neighbour != null) ? this.neighbour.runtime.formatLevel() : new FormatLevel());
+					this.snapshots, this.keepForListeners, rules, fixed);
 		}
 
 	}

@@ -26,10 +26,12 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.internal.shared.HistoryLostException;
 import io.omnipaxos.node.internal.shared.SharedTransport;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.EntryLimit;
 import io.omnipaxos.support.internal.shared.SharedLog;
@@ -165,6 +167,32 @@ class SharedStorageNodeTests {
 		this.database.connect().renew(new NodeId(99), "old", Map.of("release", Integer.toString(Release.PREVIOUS)));
 
 		assertThat(Release.lowest(start().log)).isEqualTo(Release.PREVIOUS);
+	}
+
+	@Test
+	void aNewClusterBeginsAtTheNewestFormatLevel() {
+		assertThat(FormatLevel.of(start().log).stored()).hasValue(FormatLevels.NEWEST);
+		assertThat(FormatLevel.of(startAt(FormatLevels.FIRST).log).stored()).hasValue(FormatLevels.NEWEST);
+	}
+
+	@Test
+	void theFormatLevelRisesByTheSettingOnceThePreviousReleaseHasLeft() {
+		startAt(FormatLevels.FIRST).node.close();
+		assertThat(FormatLevel.of(start(EVENTS).log).stored()).hasValue(FormatLevels.FIRST);
+
+		SharedStorage tables = this.database.connect();
+		tables.renew(new NodeId(99), "old", Map.of("release", Integer.toString(Release.PREVIOUS)));
+		assertThat(FormatLevel.of(startAt(FormatLevels.NEWEST).log).stored()).hasValue(FormatLevels.FIRST);
+
+		tables.remove(new NodeId(99));
+		startAt(FormatLevels.NEWEST);
+		assertThat(FormatLevel.of(start().log).stored()).hasValue(FormatLevels.NEWEST);
+	}
+
+	private Server startAt(int formatLevel) {
+		Server server = new Server(this.servers.size() + 2);
+		server.node.formatLevel(formatLevel);
+		return start(server);
 	}
 
 	@Test
@@ -371,7 +399,10 @@ class SharedStorageNodeTests {
 	}
 
 	private Server start(EntryType<?>... more) {
-		Server server = new Server(this.servers.size() + 2, more);
+		return start(new Server(this.servers.size() + 2, more));
+	}
+
+	private Server start(Server server) {
 		this.servers.add(server);
 		server.node.start();
 		server.log.readBarrier().join();

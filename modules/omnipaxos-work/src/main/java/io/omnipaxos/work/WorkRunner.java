@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.heap.Room;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.lock.internal.LockLoop;
@@ -46,9 +47,9 @@ import io.omnipaxos.work.internal.run.Runs;
 import io.omnipaxos.work.internal.state.WorkTable;
 import io.omnipaxos.work.internal.state.Worker;
 import io.omnipaxos.work.internal.state.WorkerCommand.Join;
+import io.omnipaxos.work.internal.state.WorkerCommand.RaiseLevel;
 import io.omnipaxos.work.internal.worker.Chores;
 import io.omnipaxos.work.internal.worker.EndedWorkers;
-import io.omnipaxos.work.internal.worker.FormatUpgrade;
 import io.omnipaxos.work.internal.worker.OwnLimits;
 import io.omnipaxos.work.internal.worker.Session;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +89,6 @@ public final class WorkRunner {
 
 	private final Lookups lookups;
 
-	private final FormatUpgrade format;
-
 	private final Chores chores;
 
 	private final Map<String, Timetable> timetables = new ConcurrentHashMap<>();
@@ -125,7 +124,6 @@ public final class WorkRunner {
 		this.runs = new Runs(this.setup, backpressure);
 		this.admission = new Admission(Room.of(table.log()));
 		this.ended = new EndedWorkers(node, table, this.setup.threads::startUrgent);
-		this.format = new FormatUpgrade(table);
 		this.setup.nodeNames = node::nameOf;
 		this.setup.instance = () -> node.nameOf(this.ended.self());
 		this.setup.maxEntryBytes = node.config().server().limits().maxEntryBytes();
@@ -421,12 +419,19 @@ public final class WorkRunner {
 		}
 	}
 
+	/** Completes once the table follows the rules of level 8, which a worker needs. */
+	private CompletableFuture<Void> raiseLevel() {
+		return this.table.read(WorkTable::level)
+			.thenCompose((level) -> (level >= Release.V0_0_8) ? CompletableFuture.allOf()
+					: this.table.submit(new RaiseLevel(Release.V0_0_8)));
+	}
+
 	private void takePart(Tenure tenure, AtomicBoolean hasJoined) {
 		ClusterLock lock = tenure.lock();
 		long begun = System.nanoTime();
 		OwnLimits limits = new OwnLimits(this.table, this.setup, lock.name(), hasJoined.get());
 		// First, as workflows that were started before get their worker at once.
-		CompletableFuture<Void> limited = this.format.raise().thenCompose((raised) -> limits.set());
+		CompletableFuture<Void> limited = raiseLevel().thenCompose((raised) -> limits.set());
 		CompletableFuture<Long> joined = limited
 			.thenCompose((set) -> this.table.submit(new Join(lock.name(), Set.copyOf(this.setup.offered().keySet()))));
 		tenure.await(joined);

@@ -24,7 +24,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.heap.Room;
-import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.Replicated;
@@ -239,7 +239,7 @@ class EnqueueAllTests {
 	@Test
 	void eachItemHasItsOwnAnswerKeyAndPositionAndMayBeRepeated() {
 		WorkTable table = new WorkTable();
-		table.formatLevel = FormatLevel.NEWEST;
+		table.formatLevel = Release.V0_0_8;
 		Applied at = new Applied(1, Instant.EPOCH, 0);
 		new ArchiveCommand.UseTable().applyTo(table, at);
 		new ArchiveCommand.OpenBacklog("send").applyTo(table, at);
@@ -276,7 +276,7 @@ class EnqueueAllTests {
 		this.runner.add(new Jobs());
 		this.node.start();
 		this.runner.start();
-		patiently().until(() -> FormatLevel.of(this.log).allows(FormatLevel.NEWEST));
+		patiently().until(() -> answer(table().read(WorkTable::level)) == Release.V0_0_8);
 	}
 
 	record Booking(String customer, int number, String note) {

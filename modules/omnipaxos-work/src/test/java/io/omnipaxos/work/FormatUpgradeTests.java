@@ -3,7 +3,7 @@ package io.omnipaxos.work;
 import java.util.List;
 
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.work.internal.state.WorkTable;
 import org.junit.jupiter.api.Test;
 
@@ -14,15 +14,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FormatUpgradeTests {
 
 	@Test
-	void aNewClusterHasTheNewestLevelAlsoAfterASnapshotAndARestart() {
+	void aNewTableHasLevelEightAlsoAfterASnapshotAndARestart() {
 		try (WorkCluster cluster = new WorkCluster()) {
-			patiently().until(() -> cluster.look(WorkTable::level) == FormatLevel.NEWEST);
+			patiently().until(() -> cluster.look(WorkTable::level) == Release.V0_0_8);
 			answer(log(cluster, 0).snapshot(false));
 
 			cluster.close(0);
 			cluster.start(0, List.of());
 
-			patiently().until(() -> FormatLevel.of(log(cluster, 0)).allows(FormatLevel.NEWEST));
+			patiently().until(() -> answer(cluster.state(0, WorkTable.TYPE).read(WorkTable::level)) == Release.V0_0_8);
 			assertThat(log(cluster, 0).indexes().compacted()).isPositive();
 		}
 	}

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.NodeDescriptor;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -30,10 +31,10 @@ class OmniPaxosEndpointWebExtension {
 
 	@ReadOperation
 	public Description omniPaxos() {
-		FormatLevel format = this.node.logs().stream().map(FormatLevel::of).findFirst().orElseGet(FormatLevel::new);
+		FormatLevel format = FormatLevel.of(this.node.logs());
 		OptionalInt level = format.stored();
 		return new Description(this.endpoint.omniPaxos(), new Format(level.isPresent() ? level.getAsInt() : null,
-				FormatLevel.NEWEST, format.allowsRollback(), format.describe()));
+				FormatLevels.NEWEST, format.allowsRollback(), format.describe()));
 	}
 
 	record Description(@JsonUnwrapped NodeDescriptor node, Format format) implements OperationResponseBody {

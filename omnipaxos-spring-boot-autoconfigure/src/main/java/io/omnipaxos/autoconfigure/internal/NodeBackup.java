@@ -9,9 +9,11 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.LogIndexes;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupTarget;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
+import io.omnipaxos.support.internal.format.FormatLevels;
 
 /**
  * Copies the logs of a running node to a backup. Its methods throw an
@@ -39,8 +41,9 @@ public record NodeBackup(OmniPaxosNode node, RunningLogs logs) {
 	public BackupWriter write(Supplier<List<LogIndexes>> ends, BackupTarget target) throws IOException {
 		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
 			List<LogIndexes> chosen = ends.get();
-			BackupWriter backup = new BackupWriter(target.begin(), new BackupHeader(this.node.clusterName(),
-					this.node.configuration().configurationId(), Instant.now()));
+			BackupWriter backup = new BackupWriter(target.begin(),
+					new BackupHeader(this.node.clusterName(), this.node.configuration().configurationId(),
+							Instant.now(), FormatLevel.of(this.node.logs()).stored().orElse(FormatLevels.FIRST)));
 			if (this.logs.writeTo(backup, chosen)) {
 				backup.finish();
 				return backup;

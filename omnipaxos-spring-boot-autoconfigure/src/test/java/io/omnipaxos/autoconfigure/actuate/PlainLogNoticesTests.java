@@ -29,10 +29,11 @@ class PlainLogNoticesTests {
 
 	@Test
 	void theEndpointSaysThatExpiryAllowsARollback() {
-		this.runner.withPropertyValues("omnipaxos.retain.visit=10").run((context) -> {
-			Format format = context.getBean(OmniPaxosEndpointWebExtension.class).omniPaxos().format();
-			assertThat(format.rollbackPossible()).isTrue();
-		});
+		this.runner.withPropertyValues("omnipaxos.retain.visit=10", "omnipaxos.cluster.format-level=8")
+			.run((context) -> {
+				Format format = context.getBean(OmniPaxosEndpointWebExtension.class).omniPaxos().format();
+				assertThat(format.rollbackPossible()).isTrue();
+			});
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.released.NeedsPreviousRelease;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @NeedsPreviousRelease
 class FormatLevelIT {
 
-	private static final String FIRST = "--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevel.FIRST);
+	private static final String NEWEST = "--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevels.NEWEST);
 
 	/** So many mails wait in a backlog during the upgrade. */
 	private static final int MAILS = 200;
@@ -54,7 +55,7 @@ class FormatLevelIT {
 	}
 
 	@Test
-	void theLevelStaysSoThePreviousReleaseCanReturn() throws IOException {
+	void thePreviousReleaseCanReturnUntilTheLevelIsRaised() throws IOException {
 		SampleNode old = this.cluster.start(previous());
 		IntStream.range(0, WAITING).forEach((number) -> this.cluster.start("order", number));
 		this.cluster.operate("pause");
@@ -64,16 +65,24 @@ class FormatLevelIT {
 		CompletableFuture<Void> customers = CompletableFuture.runAsync(this::order);
 		awaitLevel(old, 8);
 
-		SampleNode upgraded = this.cluster.start(today(), FIRST);
+		SampleNode upgraded = this.cluster.start(today());
 		assertThat(awaitLevel(upgraded, 8).get("rollbackPossible").booleanValue()).isTrue();
-		assertThat(upgraded.output()).containsOnlyOnce("format-level=7' has no effect");
 		this.cluster.operate("resume");
 		awaitOrders();
 		old.stop(Duration.ofMinutes(1));
 		awaitOrders();
 
 		SampleNode rolledBack = replace(upgraded, previous());
-		awaitLevel(replace(rolledBack, today()), 8);
+		SampleNode raising = this.cluster.start(today(), NEWEST);
+		awaitOrders();
+		awaitLevel(raising, 8);
+		rolledBack.stop(Duration.ofMinutes(1));
+		assertThat(awaitLevel(raising, FormatLevels.NEWEST).get("rollbackPossible").booleanValue()).isFalse();
+
+		SampleNode tooLate = this.cluster.launch(previous());
+		assertThat(tooLate.awaitExit()).isNotZero();
+		assertThat(tooLate.output()).contains("stored in format 11");
+		awaitOrders();
 
 		this.over = true;
 		customers.join();

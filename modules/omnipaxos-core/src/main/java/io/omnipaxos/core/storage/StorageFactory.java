@@ -2,6 +2,7 @@ package io.omnipaxos.core.storage;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -75,6 +76,25 @@ public interface StorageFactory extends AutoCloseable {
 	 */
 	default void rememberLogs(Map<String, Integer> logs) {
 		// The node learns them from its peers.
+	}
+
+	/**
+	 * Returns what {@link #storeFormatLevel} has stored last.
+	 * @throws StorageException if the storage can't be read
+	 */
+	default OptionalInt formatLevel() {
+		return PeerTableLevel.read(this);
+	}
+
+	/**
+	 * Stores the cluster's format level, as durably as the logs. By default, it is kept
+	 * with the {@linkplain #peersIn identities of the peers}, in configuration 0. Called
+	 * by one thread at a time, while others use the storages of the logs.
+	 * @param level a higher level than the stored one
+	 * @throws StorageException if it can't be stored
+	 */
+	default void storeFormatLevel(int level) {
+		PeerTableLevel.write(this, level);
 	}
 
 	/**

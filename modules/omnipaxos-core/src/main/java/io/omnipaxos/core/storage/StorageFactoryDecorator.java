@@ -3,6 +3,7 @@ package io.omnipaxos.core.storage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -48,6 +49,16 @@ public abstract class StorageFactoryDecorator implements StorageFactory {
 	@Override
 	public void rememberLogs(Map<String, Integer> logs) {
 		this.storages.rememberLogs(logs);
+	}
+
+	@Override
+	public OptionalInt formatLevel() {
+		return this.storages.formatLevel();
+	}
+
+	@Override
+	public void storeFormatLevel(int level) {
+		this.storages.storeFormatLevel(level);
 	}
 
 	@Override

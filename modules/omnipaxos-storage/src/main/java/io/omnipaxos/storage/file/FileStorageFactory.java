@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -283,6 +284,17 @@ public final class FileStorageFactory implements StorageFactory {
 	public void rememberLogs(Map<String, Integer> logs) {
 		checkOpen();
 		this.node.change((before) -> before.withKnown(logs));
+	}
+
+	@Override
+	public OptionalInt formatLevel() {
+		return OptionalInt.of(this.node.record().identity().formatLevel());
+	}
+
+	@Override
+	public void storeFormatLevel(int level) {
+		checkOpen();
+		this.node.change((before) -> before.withIdentity(before.identity().withFormatLevel(level)));
 	}
 
 	@Override

@@ -89,7 +89,8 @@ final class CopyCheck {
 
 	/** Gives the data a new identity, which has no vote. */
 	static NodeIdentity renewed(Database database, NodeIdentity former) {
-		NodeIdentity another = NodeIdentity.draw(former.cluster(), former.node(), false);
+		NodeIdentity another = NodeIdentity.draw(former.cluster(), former.node(), false)
+			.withFormatLevel(former.formatLevel());
 		return database.write("The node's identity can't be written",
 				(connection) -> IdentityTable.replace(connection, former, another));
 	}

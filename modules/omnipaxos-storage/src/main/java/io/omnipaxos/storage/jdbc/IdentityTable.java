@@ -10,7 +10,7 @@ import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
 
-/** The table with the owner of the data, which has a single row that is written once. */
+/** The table with the owner of the data, which has a single row. */
 final class IdentityTable {
 
 	/**
@@ -48,7 +48,7 @@ final class IdentityTable {
 	static @Nullable NodeIdentity read(Connection connection) throws SQLException {
 		return Sql
 			.rows(connection, "select cluster_name, pid, storage_id from omnipaxos_identity",
-					(row) -> new NodeIdentity(row.getString(1), new NodeId(row.getLong(2)), row.getString(3)))
+					(row) -> NodeIdentity.ofStored(row.getString(1), new NodeId(row.getLong(2)), row.getString(3)))
 			.stream()
 			.findFirst()
 			.orElse(null);
@@ -76,7 +76,7 @@ final class IdentityTable {
 		Sql.change(connection,
 				"update omnipaxos_identity set cluster_name = ?, pid = ?, storage_id = ?"
 						+ " where cluster_name = ? and pid = ? and storage_id = ?",
-				identity.cluster(), identity.node().value(), identity.storageId(), before.cluster(),
+				identity.storedName(), identity.node().value(), identity.storageId(), before.storedName(),
 				before.node().value(), before.storageId());
 	}
 
@@ -85,7 +85,7 @@ final class IdentityTable {
 		try {
 			Sql.change(connection,
 					"insert into omnipaxos_identity (id, cluster_name, pid, storage_id) values (1, ?, ?, ?)",
-					identity.cluster(), identity.node().value(), identity.storageId());
+					identity.storedName(), identity.node().value(), identity.storageId());
 		}
 		catch (SQLException ex) {
 			String state = ex.getSQLState();

@@ -199,15 +199,11 @@ public final class JdbcSharedStorage implements SharedStorage {
 	}
 
 	private static SharedLog log(ResultSet row) throws SQLException {
-		if (row.getInt(3) != SharedFormat.VERSION) {
-			throw new StorageException(("Log %s is stored in format %s, and this version of the library reads format"
-					+ " %s: start the version that wrote it")
-				.formatted(row.getString(1), row.getInt(3), SharedFormat.VERSION), null);
-		}
+		int level = SharedFormat.levelOf(row.getInt(3));
 		byte[] header = row.getBytes(5);
 		return new SharedLog(row.getString(1), row.getLong(2),
 				(header != null) ? SharedFormat.snapshot(row.getLong(2), row.getLong(4), header) : null,
-				row.getString(6));
+				row.getString(6), level);
 	}
 
 	@Override
@@ -244,7 +240,8 @@ public final class JdbcSharedStorage implements SharedStorage {
 		for (SharedLog log : logs.stream().sorted(Comparator.comparing(SharedLog::name)).toList()) {
 			SharedSnapshot snapshot = log.snapshot();
 			rows.add((snapshot != null) ? "(?, ?, ?, ?, ?, ?, ?, ?)" : "(?, ?, ?, ?, null, null, null, null)");
-			values.addAll(List.of(this.cluster, checked("log", log.name()), log.id(), SharedFormat.VERSION));
+			values.addAll(List.of(this.cluster, checked("log", log.name()), log.id(),
+					SharedFormat.versionOf(log.formatLevel())));
 			if (snapshot != null) {
 				values.addAll(List.of(snapshot.id(), snapshot.anchor().first(), snapshot.anchor().position(),
 						SharedFormat.header(snapshot)));
@@ -274,6 +271,14 @@ public final class JdbcSharedStorage implements SharedStorage {
 				(session) -> session.change(
 						"update omnipaxos_shared_log set moved = nullif(?, '') where cluster_name = ?",
 						cut(Objects.requireNonNullElse(destination, "")), this.cluster));
+	}
+
+	@Override
+	public void raiseFormatLevel(int level) {
+		int version = SharedFormat.versionOf(level);
+		this.connection.write("The format level can't be stored", (session) -> session.change(
+				"update omnipaxos_shared_log set format_version = ? where cluster_name = ? and format_version < ?",
+				version, this.cluster, version));
 	}
 
 	private static String cut(String text) {

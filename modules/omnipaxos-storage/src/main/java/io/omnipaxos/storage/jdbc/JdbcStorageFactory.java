@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
@@ -51,7 +52,7 @@ public final class JdbcStorageFactory implements StorageFactory {
 
 	private final Dialect dialect;
 
-	private final NodeIdentity identity;
+	private volatile NodeIdentity identity;
 
 	private final PeerTable peers;
 
@@ -192,6 +193,18 @@ public final class JdbcStorageFactory implements StorageFactory {
 	@Override
 	public Set<String> usedLogs() {
 		return database().read("The names of the logs can't be read", LogRow::used);
+	}
+
+	@Override
+	public OptionalInt formatLevel() {
+		return OptionalInt.of(this.identity.formatLevel());
+	}
+
+	@Override
+	public void storeFormatLevel(int level) {
+		NodeIdentity before = this.identity;
+		this.identity = database().write("The format level can't be stored",
+				(connection) -> IdentityTable.replace(connection, before, before.withFormatLevel(level)));
 	}
 
 	@Override

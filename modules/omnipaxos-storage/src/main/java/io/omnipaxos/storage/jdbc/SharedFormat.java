@@ -13,6 +13,7 @@ import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.format.SnapshotChunk;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.SharedSnapshot;
 
@@ -22,10 +23,26 @@ import io.omnipaxos.support.internal.shared.SharedSnapshot;
  */
 final class SharedFormat {
 
-	/** Changes if an earlier release could not read a log any more. */
-	static final int VERSION = 1;
+	/** Stands for the first format level in the column {@code format_version}. */
+	private static final int FIRST_VERSION = 1;
 
 	private SharedFormat() {
+	}
+
+	/**
+	 * Returns the {@code format_version} of a log at a format level. Every release
+	 * refuses a version that it does not know.
+	 */
+	static int versionOf(int level) {
+		return (level > FormatLevels.FIRST) ? level : FIRST_VERSION;
+	}
+
+	/**
+	 * Returns the format level of a log with a {@code format_version}.
+	 * @throws StorageException if this release can't read it
+	 */
+	static int levelOf(int version) {
+		return (version == FIRST_VERSION) ? FormatLevels.FIRST : FormatLevels.readable(version);
 	}
 
 	static byte[] header(SharedSnapshot snapshot) {

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -68,6 +70,10 @@ public final class RocksDbStorageFactory implements StorageFactory {
 		return found;
 	}
 
+	private NodeIdentity identity() {
+		return NodeIdentity.of(Objects.requireNonNull(this.database.get(Keys.IDENTITY)));
+	}
+
 	/** Returns where the logs are. */
 	@Override
 	public String toString() {
@@ -117,6 +123,17 @@ public final class RocksDbStorageFactory implements StorageFactory {
 						ByteBuffer.allocate(Integer.BYTES).putInt(log.getValue()).array());
 			}
 		});
+	}
+
+	@Override
+	public OptionalInt formatLevel() {
+		return OptionalInt.of(identity().formatLevel());
+	}
+
+	@Override
+	public void storeFormatLevel(int level) {
+		byte[] raised = identity().withFormatLevel(level).toBytes();
+		this.database.write((batch) -> batch.put(this.database.logs(), Keys.IDENTITY, raised));
 	}
 
 	@Override

@@ -65,7 +65,8 @@ final class Backup {
 				throw new StorageException("%s contains an incomplete copy".formatted(from), null);
 			});
 			String cluster = from.clusterOf(data.identity());
-			BackupHeader header = new BackupHeader(cluster, logs.configuration().configurationId(), Instant.now());
+			BackupHeader header = new BackupHeader(cluster, logs.configuration().configurationId(), Instant.now(),
+					data.identity().formatLevel());
 			write((stream) -> {
 				BackupWriter backup = new BackupWriter(stream, header);
 				logs.writeTo(backup);

@@ -196,7 +196,7 @@ class Move {
 		if (name == null && !this.from.clusterOf(original).equals(original.cluster())) {
 			name = this.to.folder().orElse(null);
 		}
-		return (name != null) ? new NodeIdentity(name, original.node(), original.storageId()) : original;
+		return (name != null) ? original.withCluster(name) : original;
 	}
 
 	private NodeData openCopy() {

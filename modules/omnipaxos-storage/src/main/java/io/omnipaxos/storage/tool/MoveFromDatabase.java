@@ -52,7 +52,8 @@ final class MoveFromDatabase {
 		inventory.lines().forEach(this.out::println);
 		inventory.tellWhatReturns(this.out);
 		to.checkRoom(inventory.bytes());
-		NodeIdentity identity = NodeIdentity.draw(this.from.cluster(), node, false);
+		NodeIdentity identity = NodeIdentity.draw(this.from.cluster(), node, false)
+			.withFormatLevel(SharedLog.formatLevelOf(this.logs));
 		try (FirstNode target = new FirstNode(to, identity, SharedStorage.CONFIGURATION.configurationId())) {
 			storage.markMoved(Destination.UNDECIDED.text());
 			try {

@@ -75,13 +75,12 @@ record MoveMark(String cluster, MoveStage stage, String id, @Nullable String cho
 	/** Returns an identity with this mark. */
 	NodeIdentity on(NodeIdentity identity) {
 		String move = (this.chosen != null) ? this.id + "-" + this.chosen : this.id;
-		return new NodeIdentity("%s (%s, move %s)".formatted(this.cluster, this.stage.text(), move), identity.node(),
-				identity.storageId());
+		return identity.withCluster("%s (%s, move %s)".formatted(this.cluster, this.stage.text(), move));
 	}
 
 	/** Returns the identity without a mark, with which a node can start. */
 	NodeIdentity removedFrom(NodeIdentity identity) {
-		return new NodeIdentity(this.cluster, identity.node(), identity.storageId());
+		return identity.withCluster(this.cluster);
 	}
 
 }

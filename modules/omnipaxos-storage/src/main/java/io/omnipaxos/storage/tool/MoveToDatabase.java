@@ -62,7 +62,7 @@ final class MoveToDatabase {
 		List<MergedLog> logs = this.from.merge(this.out, alone || isOnlyVoter());
 		Inventory inventory = Inventory.of(logs);
 		inventory.lines().forEach(this.out::println);
-		SharedTarget target = new SharedTarget(this.to, inventory, replace, this::idOf);
+		SharedTarget target = new SharedTarget(this.to, inventory, this.original.formatLevel(), replace, this::idOf);
 		this.from.mark(this.mark);
 		try {
 			logs.forEach((log) -> log.writeTo(target));

@@ -62,11 +62,10 @@ final class NewCluster {
 							.formatted(former.cluster()),
 						null);
 			}
-			NodeIdentity beginning = new NodeIdentity(BEGINNING.formatted(name), former.node(), former.storageId());
-			data.identify(beginning);
+			data.identify(former.withCluster(BEGINNING.formatted(name)));
 			OnlyVoter alone = alone(former, logs.storages().values());
 			logs.storages().values().forEach((log) -> alone.takeOver(log, null));
-			data.identify(new NodeIdentity(name, former.node(), former.storageId()));
+			data.identify(former.withCluster(name));
 			this.out.printf("Node %s is now the only node of cluster %s. Start it with omnipaxos.cluster.name=%s, and"
 					+ " add other nodes, each with an empty storage%n", former.node(), name, name);
 			Renaming.tell(this.out, this.place.clusterOf(former), name);

@@ -59,7 +59,8 @@ final class Restore {
 						.formatted(this.logs.trimmed()),
 					null);
 		}
-		NodeIdentity identity = NodeIdentity.draw(Objects.requireNonNullElse(cluster, cluster()), node, forMemory);
+		NodeIdentity identity = NodeIdentity.draw(Objects.requireNonNullElse(cluster, cluster()), node, forMemory)
+			.withFormatLevel(this.header.formatLevel());
 		this.logs.tellWhatReturns(this.out);
 		to.checkRoom(this.logs.bytes());
 		try (FirstNode target = new FirstNode(to, identity, this.header.configurationId())) {
@@ -88,7 +89,8 @@ final class Restore {
 				.formatted(this.file, cluster(), to), null);
 		}
 		Random random = new SecureRandom();
-		SharedTarget target = new SharedTarget(to, this.logs, replace, (log) -> random.nextLong(1, 1L << 62));
+		SharedTarget target = new SharedTarget(to, this.logs, this.header.formatLevel(), replace,
+				(log) -> random.nextLong(1, 1L << 62));
 		try {
 			BackupReader.read(this.file, new NewHistory(target));
 		}

@@ -43,6 +43,8 @@ final class SharedTarget implements LogSink {
 
 	private final ToLongFunction<String> ids;
 
+	private final int formatLevel;
+
 	private final boolean hasTable;
 
 	private final List<SharedLog> written = new ArrayList<>();
@@ -57,10 +59,11 @@ final class SharedTarget implements LogSink {
 	/**
 	 * Checks that the database can take the logs, and closes it for instances if the
 	 * cluster has none there.
+	 * @param formatLevel format level of their source
 	 * @param replace whether they may replace those that the cluster has there
 	 * @param ids returns a random ID for the log of a name
 	 */
-	SharedTarget(SharedPlace place, Inventory logs, boolean replace, ToLongFunction<String> ids) {
+	SharedTarget(SharedPlace place, Inventory logs, int formatLevel, boolean replace, ToLongFunction<String> ids) {
 		if (!logs.trimmed().isEmpty()) {
 			throw new StorageException(("The logs %s were trimmed, and can't be kept in a shared database: each new"
 					+ " instance needs a whole log, or a snapshot of it")
@@ -69,6 +72,7 @@ final class SharedTarget implements LogSink {
 		this.place = place;
 		this.storage = place.storage();
 		this.ids = ids;
+		this.formatLevel = formatLevel;
 		Collection<SharedLog> found = place.prepare().values();
 		place.checkStopped();
 		List<String> names = found.stream()
@@ -122,7 +126,7 @@ final class SharedTarget implements LogSink {
 		StoredSnapshot stored = start.snapshot();
 		SharedSnapshot snapshot = (stored == null) ? null : new SharedSnapshot(draw(), Anchor.origin(id), start.index(),
 				stored.size(), start.sessions(), start.identity());
-		this.written.add(new SharedLog(start.name(), id, snapshot, null));
+		this.written.add(new SharedLog(start.name(), id, snapshot, null, this.formatLevel));
 		this.storage.begin(id);
 		this.cursor = new LogCursor(current());
 		this.offset = 0;

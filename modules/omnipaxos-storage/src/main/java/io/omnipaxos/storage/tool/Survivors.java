@@ -95,9 +95,13 @@ final class Survivors implements AutoCloseable {
 		return this.mark;
 	}
 
-	/** Returns the identity of the first storage, without a mark. */
+	/**
+	 * Returns the identity of the first storage, without a mark. It has the highest
+	 * format level of all, as the first one may have been away when the level rose.
+	 */
 	NodeIdentity original() {
-		return this.mark.removedFrom(first().data().identity());
+		int level = this.all.stream().mapToInt((one) -> one.data().identity().formatLevel()).max().orElseThrow();
+		return this.mark.removedFrom(first().data().identity()).withFormatLevel(level);
 	}
 
 	/** Marks all storages, the first one last. */

@@ -31,6 +31,7 @@ import io.omnipaxos.node.internal.backup.RunningLogs;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -201,7 +202,7 @@ class RestoreTests {
 	private String emptyBackup(Duration age) throws IOException {
 		Path file = this.directory.resolve(age.toString());
 		try (OutputStream out = Files.newOutputStream(file)) {
-			new BackupWriter(out, new BackupHeader("shop", 1, Instant.now().minus(age))).finish();
+			new BackupWriter(out, new BackupHeader("shop", 1, Instant.now().minus(age), FormatLevels.FIRST)).finish();
 		}
 		return file.toString();
 	}

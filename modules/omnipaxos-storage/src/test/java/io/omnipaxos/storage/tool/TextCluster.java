@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
@@ -60,6 +62,8 @@ final class TextCluster implements AutoCloseable {
 
 	private UnaryOperator<Transport> transports = UnaryOperator.identity();
 
+	private OptionalInt formatLevel = OptionalInt.empty();
+
 	/**
 	 * Creates a cluster without starting a node.
 	 * @param directory has a directory for each node, named by its ID
@@ -84,6 +88,16 @@ final class TextCluster implements AutoCloseable {
 		return this;
 	}
 
+	/** Sets the format level for the nodes that start later, or removes the setting. */
+	TextCluster requesting(OptionalInt formatLevel) {
+		this.formatLevel = formatLevel;
+		return this;
+	}
+
+	OptionalInt formatLevel(long node) {
+		return FormatLevel.of(node(node).logs()).stored();
+	}
+
 	TextCluster start(long... ids) {
 		for (long id : ids) {
 			StorageFactory storage = new FileStorageFactory(this.directory.resolve(Long.toString(id)), "shop",
@@ -101,6 +115,7 @@ final class TextCluster implements AutoCloseable {
 				.log(UNUSED)
 				.build();
 			this.nodes.put(id, node);
+			this.formatLevel.ifPresent(node::formatLevel);
 			node.start();
 		}
 		return this;
@@ -139,8 +154,8 @@ final class TextCluster implements AutoCloseable {
 	/** Writes a backup as the endpoint does, and returns its path. */
 	String backup(long node, Path file) throws IOException {
 		try (RunningLogs logs = new RunningLogs(node(node)); OutputStream out = Files.newOutputStream(file)) {
-			BackupWriter backup = new BackupWriter(out,
-					new BackupHeader("shop", node(node).configuration().configurationId(), Instant.now()));
+			BackupWriter backup = new BackupWriter(out, new BackupHeader("shop",
+					node(node).configuration().configurationId(), Instant.now(), formatLevel(node).orElseThrow()));
 			assertThat(logs.writeTo(backup, logs.confirmedEnds(PATIENCE, PATIENCE))).isTrue();
 			backup.finish();
 			return file.toString();

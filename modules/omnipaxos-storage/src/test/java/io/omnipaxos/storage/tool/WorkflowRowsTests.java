@@ -29,6 +29,7 @@ import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import io.omnipaxos.support.internal.copy.StateFormat;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SharedStorage.Append;
@@ -217,7 +218,7 @@ class WorkflowRowsTests {
 	private String backupOfLogs(String... commands) throws IOException {
 		Path file = Files.createTempFile(this.directory, "local", ".backup");
 		try (OutputStream out = Files.newOutputStream(file)) {
-			BackupWriter backup = new BackupWriter(out, new BackupHeader("shop", 1, Instant.now()));
+			BackupWriter backup = new BackupWriter(out, new BackupHeader("shop", 1, Instant.now(), FormatLevels.FIRST));
 			backup.begin(new LogStart(WorkflowTable.LOG, 0, null));
 			backup.entries(Stream.of(commands).map(this::entry).toList());
 			backup.end();

@@ -186,7 +186,8 @@ public final class MemoryDatabase {
 			.filter((log) -> log.snapshot() == null || log.snapshot().anchor().position() < anchor.position())
 			.filter((log) -> stored == snapshot.pieces())
 			.filter((log) -> new LogCursor(new SharedLog(log.name(), log.id(), snapshot, null)).isIn(page(anchor)))
-			.ifPresent((log) -> set(this.logs, log.name(), new SharedLog(log.name(), log.id(), snapshot, log.moved())));
+			.ifPresent((log) -> set(this.logs, log.name(),
+					new SharedLog(log.name(), log.id(), snapshot, log.moved(), log.formatLevel())));
 	}
 
 	private boolean sweep(long log) {
@@ -375,7 +376,14 @@ public final class MemoryDatabase {
 		public void markMoved(@Nullable String destination) {
 			change(() -> List.copyOf(this.db.logs.values())
 				.forEach((log) -> set(this.db.logs, log.name(),
-						new SharedLog(log.name(), log.id(), log.snapshot(), destination))));
+						new SharedLog(log.name(), log.id(), log.snapshot(), destination, log.formatLevel()))));
+		}
+
+		@Override
+		public void raiseFormatLevel(int level) {
+			change(() -> List.copyOf(this.db.logs.values())
+				.forEach((log) -> set(this.db.logs, log.name(), new SharedLog(log.name(), log.id(), log.snapshot(),
+						log.moved(), Math.max(level, log.formatLevel())))));
 		}
 
 		@Override

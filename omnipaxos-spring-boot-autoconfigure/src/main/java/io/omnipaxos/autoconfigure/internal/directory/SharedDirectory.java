@@ -222,7 +222,7 @@ public final class SharedDirectory {
 				if (!found.node().equals(WRITER) || !found.cluster().equals(String.valueOf(this.path.getFileName()))) {
 					throw ex;
 				}
-				data.identify(new NodeIdentity(this.cluster, WRITER, found.storageId()));
+				data.identify(found.withCluster(this.cluster));
 			}
 			return FileStorageFactory.waitingForSpace(log, this.cluster, WRITER);
 		}

@@ -24,6 +24,7 @@ import io.omnipaxos.http.internal.sending.PeerLink;
 import io.omnipaxos.http.internal.sending.PeerLinks;
 import io.omnipaxos.node.Transport.Peers;
 import io.omnipaxos.node.TransportHandler;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.Repetitions;
 import io.omnipaxos.support.internal.threads.DaemonThread;
@@ -93,6 +94,10 @@ public final class IncomingStreams {
 		this.handler = handler;
 		this.links = links;
 		this.readers = readers;
+	}
+
+	FormatLevel formatLevel() {
+		return FormatLevel.of(this.handler.logs());
 	}
 
 	/** Returns the recent log messages about peers. */

@@ -97,7 +97,7 @@ public final class StreamEntrance {
 			throw new StreamRefusedException(400, "The question has a body", "Ask without a body.");
 		}
 		checkOrigin(request);
-		StreamOpening opening = StreamOpening.read(request::header);
+		StreamOpening opening = StreamOpening.read(request::header, this.streams.formatLevel());
 		checkCertificate(opening, request);
 		SecretLock.Question question = question(opening, request);
 		Reception reception = this.streams.receive(opening);
@@ -119,7 +119,7 @@ public final class StreamEntrance {
 	private void take(PeerRequest request) throws IOException, StreamRefusedException {
 		FrameCodec codec = new FrameCodec(format(request.header("Content-Type")), this.maxFrameBytes);
 		checkOrigin(request);
-		StreamOpening opening = StreamOpening.read(request::header);
+		StreamOpening opening = StreamOpening.read(request::header, this.streams.formatLevel());
 		checkCertificate(opening, request);
 		ShortRequest part = ShortRequest.read(request::header);
 		if (part != null) {

@@ -5,6 +5,7 @@ import java.util.function.Function;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +71,12 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 	/**
 	 * Reads the headers of a request.
 	 * @param headers returns the value of a header, or {@code null}
-	 * @throws StreamRefusedException if a header is missing or invalid
+	 * @param level format level of the receiver
+	 * @throws StreamRefusedException if a header is missing or invalid, or if the sender
+	 * runs a release that can't take part
 	 */
-	public static StreamOpening read(Function<String, @Nullable String> headers) throws StreamRefusedException {
+	public static StreamOpening read(Function<String, @Nullable String> headers, FormatLevel level)
+			throws StreamRefusedException {
 		long version = number(headers, PROTOCOL);
 		if (version != PROTOCOL_VERSION) {
 			throw new StreamRefusedException(400,
@@ -80,11 +84,7 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 							PROTOCOL_VERSION),
 					"Use compatible versions of the library on both nodes.");
 		}
-		String objection = Release.objectionTo("The sender",
-				(headers.apply(RELEASE) != null) ? number(headers, RELEASE) : Release.V0_0_5);
-		if (objection != null) {
-			throw new StreamRefusedException(400, objection, Release.REMEDY);
-		}
+		checkRelease(number(headers, RELEASE), level);
 		long configuration = number(headers, CONFIGURATION);
 		if (configuration > Integer.MAX_VALUE) {
 			throw malformed(CONFIGURATION, Long.toString(configuration));
@@ -93,6 +93,18 @@ public record StreamOpening(String cluster, NodeId from, NodeId to, int configur
 				new NodeId(number(headers, TO)), (int) configuration, text(headers, MEMBERS, MAX_MEMBERS_LENGTH),
 				text(headers, STORAGE, StorageFactory.MAX_ID_LENGTH), number(headers, STREAM),
 				Introduction.read(headers));
+	}
+
+	private static void checkRelease(long release, FormatLevel level) throws StreamRefusedException {
+		String distant = Release.objectionTo("The sender", release);
+		if (distant != null) {
+			throw new StreamRefusedException(400, distant, Release.REMEDY);
+		}
+		String tooOld = level.objectionTo("The sender", release);
+		if (tooOld != null) {
+			throw new StreamRefusedException(400, tooOld,
+					"Start it with the release of the other nodes: see docs/operate/upgrading.md.");
+		}
 	}
 
 	/** Adds the headers to a request. */

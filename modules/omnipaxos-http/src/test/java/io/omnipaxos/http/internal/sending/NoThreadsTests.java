@@ -28,6 +28,7 @@ import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.http.internal.server.ServletExchange;
 import io.omnipaxos.http.internal.server.ServletPeerRequest;
 import io.omnipaxos.node.Transport.LocalNode;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.FrameFormat;
 import jakarta.servlet.http.HttpServlet;
@@ -91,7 +92,7 @@ class NoThreadsTests {
 			}
 		}
 
-		StreamOpening next = StreamOpening.read(HandMadeStream.headers(9)::get);
+		StreamOpening next = StreamOpening.read(HandMadeStream.headers(9)::get, new FormatLevel());
 		assertThatNoException().as("none of them counts as open").isThrownBy(() -> this.streams.receive(next));
 		StandardContext context = (StandardContext) this.server.getTomcat().getHost().findChildren()[0];
 		Awaitility.await().untilAsserted(() -> assertThat(context.getInProgressAsyncCount()).isZero());
@@ -150,7 +151,8 @@ class NoThreadsTests {
 			}
 			ServletPeerRequest stream = new ServletPeerRequest(request, response);
 			try {
-				NoThreadsTests.this.streams.take(StreamOpening.read(request::getHeader), CODEC, stream);
+				NoThreadsTests.this.streams.take(StreamOpening.read(request::getHeader, new FormatLevel()), CODEC,
+						stream);
 			}
 			catch (StreamRefusedException ex) {
 				stream.refuse(ex);

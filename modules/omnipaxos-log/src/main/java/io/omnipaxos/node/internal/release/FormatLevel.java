@@ -1,69 +1,89 @@
 package io.omnipaxos.node.internal.release;
 
+import java.util.Collection;
 import java.util.OptionalInt;
 
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.support.internal.format.FormatLevels;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node knows about the format level of its cluster: the number of the oldest
- * {@link Release} that can read the cluster's data. Only a release with a new format adds
- * a level. The level never falls.
+ * What a node knows about the {@linkplain FormatLevels format level} of its cluster, and
+ * which level its operator has asked for. The level never falls. Thread-safe.
  * <p>
- * A command stores the level in the log of the workflows, which alone has formats above
- * {@link #FIRST}. So the level is decided in order with the commands that depend on it,
- * and is part of every backup and move. Thread-safe.
+ * Nodes learn a level at different moments. So it only decides what a node may write, and
+ * never how something is read or applied: a new stored form has to show that it is one.
  */
 public final class FormatLevel {
 
-	/** The level of a cluster that has never stored one. */
-	public static final int FIRST = Release.V0_0_7;
-
-	/** Every cluster rises to this level, because the previous release has it too. */
-	public static final int NEWEST = Release.V0_0_8;
-
 	public static final String PROPERTY = "omnipaxos.cluster.format-level";
+
+	/** An obsolete value that settings may still have. Every cluster is above it. */
+	private static final int BELOW_FIRST = FormatLevels.FIRST - 1;
 
 	private static final Logger logger = LoggerFactory.getLogger(FormatLevel.class);
 
-	/** Empty until the log that stores the level has been read. */
-	private volatile OptionalInt stored = OptionalInt.of(NEWEST);
+	private volatile OptionalInt requested = OptionalInt.empty();
 
-	/** Returns that of a log's node. A log without a node has the newest level. */
+	private volatile OptionalInt stored = OptionalInt.empty();
+
+	/** Returns that of a log's node. The level of a log without a node is unknown. */
 	public static FormatLevel of(ReplicatedLog<?> log) {
 		return (log instanceof Source source) ? source.formatLevel() : new FormatLevel();
 	}
 
+	/** Returns that of the node that has these logs. */
+	public static FormatLevel of(Collection<? extends ReplicatedLog<?>> logs) {
+		return logs.stream().findFirst().map(FormatLevel::of).orElseGet(FormatLevel::new);
+	}
+
 	/**
-	 * Checks the level that an application asks for.
+	 * Records the level that the operator asks for.
 	 * @throws IllegalArgumentException if this release does not have that level
 	 */
 	public void request(int level) {
-		if (level < FIRST || level > NEWEST) {
+		if (level == BELOW_FIRST) {
+			logger.warn("The setting '{}={}' counts as {}, which is the lowest format level of this release", PROPERTY,
+					level, FormatLevels.FIRST);
+		}
+		else if (level != FormatLevels.FIRST && level != FormatLevels.NEWEST) {
 			throw new IllegalArgumentException(
-					"The format level must be from %s to %s in this release of OmniPaxos, and is %s".formatted(FIRST,
-							NEWEST, level));
+					"The format level must be %s or %s in this release of OmniPaxos, and is %s"
+						.formatted(FormatLevels.FIRST, FormatLevels.NEWEST, level));
 		}
-		if (level < NEWEST) {
-			logger.warn("The setting '{}={}' has no effect, because this release of OmniPaxos needs the level {}."
-					+ " Remove the setting", PROPERTY, level, NEWEST);
-		}
+		this.requested = OptionalInt.of(Math.max(level, FormatLevels.FIRST));
 	}
 
-	/** Announces that a log of this node stores the level, and will report it. */
-	public void expectStore() {
-		this.stored = OptionalInt.empty();
+	/** Asks for the same level as another node of this process. */
+	public void requestLike(FormatLevel other) {
+		this.requested = other.requested;
 	}
 
-	/** Returns the level of the cluster, which is empty while the node starts. */
+	/** Returns the level at which a new cluster begins. */
+	public int ofNewCluster() {
+		return this.requested.orElse(FormatLevels.NEWEST);
+	}
+
+	/**
+	 * Returns the level that an existing cluster should have.
+	 * @param found the level that it has
+	 * @param lowestRelease lowest release of all its nodes
+	 */
+	public int next(int found, int lowestRelease) {
+		int wanted = this.requested.orElse(found);
+		return (wanted <= lowestRelease) ? Math.max(wanted, found) : found;
+	}
+
+	/** Returns the level of the cluster, which is empty until this node has learnt it. */
 	public OptionalInt stored() {
 		return this.stored;
 	}
 
 	/** Returns whether the cluster is known to have a level. Once it is, it stays so. */
 	public boolean allows(int level) {
-		return this.stored.orElse(FIRST) >= level;
+		return this.stored.orElse(FormatLevels.FIRST) >= level;
 	}
 
 	/** Returns whether the previous release is known to read the cluster's level. */
@@ -71,22 +91,40 @@ public final class FormatLevel {
 		return this.stored.orElse(Release.CURRENT) <= Release.PREVIOUS;
 	}
 
-	/** Records the level that the log stores. */
+	/** Records a level that this node's storage has. */
 	public synchronized void update(int level) {
-		boolean reached = level >= NEWEST && !allows(NEWEST);
-		this.stored = OptionalInt.of(Math.max(level, this.stored.orElse(FIRST)));
-		if (reached) {
+		if (this.stored.isEmpty() || level > this.stored.getAsInt()) {
+			this.stored = OptionalInt.of(level);
 			logger.info("{}", describe());
 		}
+	}
+
+	/**
+	 * Returns why a node can't be part of this cluster, or {@code null} if it can.
+	 * @param node the other node, as the subject of a sentence
+	 */
+	public @Nullable String objectionTo(String node, long release) {
+		int level = this.stored.orElse(FormatLevels.FIRST);
+		return (release < level)
+				? "%s runs a release of OmniPaxos that can't read the cluster's format level %s".formatted(node, level)
+				: null;
 	}
 
 	/** Returns the level, and what it means for a rollback. */
 	public String describe() {
 		if (this.stored.isEmpty()) {
-			return "The format level is not known until this instance has read the log of the workflows";
+			return "The format level is not known until this node has reached its cluster";
 		}
-		return "The cluster has the format level %s, which OmniPaxos %s can read".formatted(this.stored.getAsInt(),
-				Release.PREVIOUS_NAME);
+		int level = this.stored.getAsInt();
+		if (level > Release.PREVIOUS) {
+			return "The cluster has the format level %s, so it can't go back to OmniPaxos %s".formatted(level,
+					Release.PREVIOUS_NAME);
+		}
+		String rise = (this.requested.orElse(level) > level)
+				? "It rises to %s once all nodes are up and run this release".formatted(this.requested.getAsInt())
+				: "When you no longer need a rollback, set '%s=%s'".formatted(PROPERTY, FormatLevels.NEWEST);
+		return "The cluster has the format level %s, which OmniPaxos %s can read. %s".formatted(level,
+				Release.PREVIOUS_NAME, rise);
 	}
 
 	/** A log that knows the format level of its node. */

@@ -3,7 +3,6 @@ package io.omnipaxos.node.internal.release;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +12,12 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.Transport.Peers;
+import io.omnipaxos.support.internal.format.FormatLevels;
 
 /**
- * Exchanges release numbers with the peers, over any transport. Each node also passes on
- * the lowest number of its own peers, as two nodes without a vote may not be connected.
+ * Exchanges release numbers and format levels with the peers, over any transport. Each
+ * node also passes on the lowest number of its own peers, as two nodes without a vote may
+ * not be connected.
  * <p>
  * The questions also keep connections open that no log uses. Thread-safe.
  */
@@ -36,6 +37,8 @@ public final class PeerReleases implements Release.Source {
 
 	private final Supplier<Map<NodeId, PeerConnection>> connections;
 
+	private final FormatLevel level;
+
 	private final Duration period;
 
 	private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
@@ -47,13 +50,15 @@ public final class PeerReleases implements Release.Source {
 	 * @param exchange asks the other nodes
 	 * @param peers returns the nodes that this one talks to
 	 * @param connections returns the connections to them
+	 * @param level format level of this node
 	 * @param period time between two questions to a node, if that is short enough
 	 */
 	public PeerReleases(PeerExchange exchange, Supplier<Peers> peers, Supplier<Map<NodeId, PeerConnection>> connections,
-			Duration period) {
+			FormatLevel level, Duration period) {
 		this.exchange = exchange;
 		this.peers = peers;
 		this.connections = connections;
+		this.level = level;
 		this.period = (period.compareTo(LONGEST_SILENCE) < 0) ? period : LONGEST_SILENCE;
 		exchange.answer(TOPIC, (from, question) -> {
 			this.reports.put(from, Report.of(question));
@@ -66,6 +71,11 @@ public final class PeerReleases implements Release.Source {
 		this.askedNanos.remove(peer);
 	}
 
+	/** Asks all peers at the next tick, so that they learn this node's level. */
+	void tellAll() {
+		this.askedNanos.clear();
+	}
+
 	/**
 	 * Asks the peers whose turn it is. Called by one thread at a time.
 	 * @param idle peers to which no log sends messages
@@ -76,7 +86,8 @@ public final class PeerReleases implements Release.Source {
 		this.askedNanos.keySet().retainAll(present);
 		for (NodeId peer : present) {
 			Report last = this.reports.get(peer);
-			boolean calm = last != null && last.lowest() >= Release.CURRENT && !idle.contains(peer);
+			boolean calm = last != null && last.lowest() >= Release.CURRENT && last.level() == ownLevel()
+					&& !idle.contains(peer);
 			Long asked = this.askedNanos.get(peer);
 			if (asked == null || nanos - asked >= (calm ? CALM_PERIOD : this.period).toNanos()) {
 				this.askedNanos.put(peer, nanos);
@@ -90,9 +101,7 @@ public final class PeerReleases implements Release.Source {
 	@Override
 	public int lowestRelease() {
 		Peers now = this.peers.get();
-		List<NodeId> voters = now.configuration().nodes();
-		long unknown = voters.stream().filter((one) -> now.contain(one) && !this.reports.containsKey(one)).count();
-		if (2 * unknown >= voters.size()) {
+		if (2 * unknownVoters(now) >= now.configuration().nodes().size()) {
 			return Release.PREVIOUS;
 		}
 		// What a silent peer has said about others may be out of date.
@@ -104,12 +113,34 @@ public final class PeerReleases implements Release.Source {
 			.reduce(lowestOfPeers(), Math::min);
 	}
 
+	/** Returns whether each other voter has reported since this node's start. */
+	boolean knowsAllVoters() {
+		return unknownVoters(this.peers.get()) == 0;
+	}
+
+	private long unknownVoters(Peers now) {
+		return now.configuration()
+			.nodes()
+			.stream()
+			.filter((one) -> now.contain(one) && !this.reports.containsKey(one))
+			.count();
+	}
+
+	/** Returns the highest format level that a peer has reported, or 0. */
+	int highestLevel() {
+		return Math.min(this.reports.values().stream().mapToInt(Report::level).max().orElse(0), FormatLevels.NEWEST);
+	}
+
+	private int ownLevel() {
+		return this.level.stored().orElse(0);
+	}
+
 	private int lowestOfPeers() {
 		return this.reports.values().stream().mapToInt(Report::own).reduce(Release.CURRENT, Math::min);
 	}
 
 	private byte[] ownReport() {
-		return new Report(Release.CURRENT, lowestOfPeers()).bytes();
+		return new Report(Release.CURRENT, lowestOfPeers(), ownLevel()).bytes();
 	}
 
 	/**
@@ -117,19 +148,25 @@ public final class PeerReleases implements Release.Source {
 	 *
 	 * @param own release of the sender
 	 * @param lowest lowest release among the sender and its peers
+	 * @param level format level of the sender, or 0 if it has started empty and has not
+	 * learnt one. The previous release leaves it out
 	 */
-	private record Report(int own, int lowest) {
+	private record Report(int own, int lowest, int level) {
 
-		static final Report UNKNOWN = new Report(Release.PREVIOUS, Release.PREVIOUS);
+		static final Report UNKNOWN = new Report(Release.PREVIOUS, Release.PREVIOUS, 0);
 
 		static Report of(byte[] bytes) {
 			ByteBuffer content = ByteBuffer.wrap(bytes);
-			return content.hasRemaining() ? new Report(content.getInt(), content.getInt())
-					: new Report(Release.V0_0_5, Release.V0_0_5);
+			return new Report(content.getInt(), content.getInt(),
+					content.hasRemaining() ? content.getInt() : FormatLevels.FIRST);
 		}
 
 		byte[] bytes() {
-			return ByteBuffer.allocate(2 * Integer.BYTES).putInt(this.own).putInt(this.lowest).array();
+			return ByteBuffer.allocate(3 * Integer.BYTES)
+				.putInt(this.own)
+				.putInt(this.lowest)
+				.putInt(this.level)
+				.array();
 		}
 
 	}

@@ -10,19 +10,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Release {
 
-	/** The last release that sends no number. Earlier ones look the same. */
-	public static final int V0_0_5 = 5;
-
 	public static final int V0_0_7 = 7;
 
 	public static final int V0_0_8 = 8;
 
-	public static final int CURRENT = 10;
+	public static final int CURRENT = 11;
 
 	/** The oldest release that may run next to this one. */
 	public static final int PREVIOUS = CURRENT - 1;
 
-	public static final String PREVIOUS_NAME = "0.0.9";
+	public static final String PREVIOUS_NAME = "0.0.10";
 
 	/** What to do about an {@linkplain #objectionTo objection}. */
 	public static final String REMEDY = "Upgrade or roll back one release at a time, or stop all instances first:"
@@ -41,14 +38,6 @@ public final class Release {
 	 */
 	public static int lowest(ReplicatedLog<?> log) {
 		return (log instanceof Source source) ? source.lowestRelease() : PREVIOUS;
-	}
-
-	/**
-	 * Returns the release that a node has reported as a text, or has left out.
-	 * @throws NumberFormatException if it is no number
-	 */
-	public static int of(@Nullable String reported) {
-		return (reported != null) ? Integer.parseInt(reported) : V0_0_5;
 	}
 
 	/**

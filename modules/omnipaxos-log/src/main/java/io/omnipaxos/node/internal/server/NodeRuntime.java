@@ -47,6 +47,7 @@ import io.omnipaxos.node.internal.members.PeerStorages;
 import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.LevelKeeper;
 import io.omnipaxos.node.internal.release.PeerReleases;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.OccasionalThread;
@@ -108,7 +109,7 @@ public final class NodeRuntime implements TransportHandler {
 
 	private final PeerStorages peerStorages;
 
-	private final FormatLevel formatLevel;
+	private final FormatLevel formatLevel = new FormatLevel();
 
 	private final PeerReleases releases;
 
@@ -134,12 +135,11 @@ public final class NodeRuntime implements TransportHandler {
 	 * @param keepForListeners most entries that are kept for a listener
 	 * @param voters how the cluster chooses its voters, or {@code null} if it does not
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
-	 * @param formatLevel what this process knows about the format level
 	 */
 	public NodeRuntime(String clusterName, OmniPaxosConfig config, Collection<DefaultReplicatedLog<?>> logs,
 			StorageFactory storage, Transport transport, TickSource ticks, LongSupplier peerClock,
 			List<NodeListener> listeners, SnapshotRule snapshotRule, long keepForListeners, @Nullable VoterRules voters,
-			@Nullable String fixedVoters, FormatLevel formatLevel) {
+			@Nullable String fixedVoters) {
 		this.clusterName = clusterName;
 		this.config = config;
 		this.logs = logs;
@@ -149,8 +149,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.peerClock = peerClock;
 		this.listeners = List.copyOf(listeners);
 		this.stateRules = new StateRules(snapshotRule);
-		this.formatLevel = formatLevel;
-		logs.forEach((log) -> log.shares(this.stateRules.room(), formatLevel));
+		logs.forEach((log) -> log.shares(this.stateRules.room(), this.formatLevel));
 		WatchReads reads = new WatchReads();
 		logs.forEach((log) -> log.followers().share(reads));
 		this.keepForListeners = keepForListeners;
@@ -162,7 +161,8 @@ public final class NodeRuntime implements TransportHandler {
 				logs.stream().findFirst().map(DefaultReplicatedLog::name).orElse("none"), transport);
 		this.arrivals = new Arrivals(this.exchange, this.vote, transport, () -> this.replicas);
 		this.releases = new PeerReleases(this.exchange, () -> Objects.requireNonNull(this.transportPeers).peers(),
-				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
+				transport::connections, this.formatLevel,
+				ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
 	}
 
 	public StateRules stateRules() {
@@ -278,6 +278,7 @@ public final class NodeRuntime implements TransportHandler {
 		this.state = State.STOPPED;
 		this.config = new OmniPaxosConfig(cluster, this.config.server());
 		Map<String, Replica> opened = new LinkedHashMap<>();
+		Runnable keeper;
 		try {
 			open(opened);
 			this.replicas = opened;
@@ -287,6 +288,7 @@ public final class NodeRuntime implements TransportHandler {
 			TransportPeers others = new TransportPeers(this.config, opened.values(), this.transport, addresses,
 					this.peerClock);
 			this.transportPeers = others;
+			keeper = keepFormatLevel(opened.values());
 			ClusterConfig reached = others.peers().configuration();
 			this.transport.start(new Transport.LocalNode(this.clusterName, this.config.server().pid(),
 					reached.configurationId(), this.storage.storageId(), this.peerStorages,
@@ -301,7 +303,7 @@ public final class NodeRuntime implements TransportHandler {
 		}
 		this.state = State.RUNNING;
 		try {
-			run(opened);
+			run(opened, keeper);
 		}
 		// The system may be unable to start a thread, also for stopping the replicas.
 		catch (RuntimeException | Error ex) {
@@ -311,7 +313,30 @@ public final class NodeRuntime implements TransportHandler {
 		}
 	}
 
-	private void run(Map<String, Replica> opened) {
+	/**
+	 * Returns the step of a tick that keeps the format level. It has run once, so the
+	 * only node of a cluster knows its level before its first write.
+	 */
+	private Runnable keepFormatLevel(Collection<Replica> opened) {
+		if (sharesStorage()) {
+			return () -> {
+				// The transport finds the level in the shared storage.
+			};
+		}
+		boolean empty = opened.stream()
+			.map((replica) -> replica.view().status())
+			.allMatch((log) -> log.indexes().accepted() == 0 && log.promise().n() == 0);
+		LevelKeeper keeper = new LevelKeeper(this.formatLevel, this.storage, this.releases,
+				empty && this.storage.usedLogs().isEmpty());
+		keeper.tick();
+		return keeper::tick;
+	}
+
+	private boolean sharesStorage() {
+		return this.logs.stream().anyMatch((log) -> log.participants().shareStorage());
+	}
+
+	private void run(Map<String, Replica> opened, Runnable keeper) {
 		Set<String> dropped = TypeCheck.warnOfUnnamed(this.storage, opened.keySet());
 		// First, as a listener that is told of a replica may use its log immediately.
 		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), this.releases));
@@ -336,7 +361,8 @@ public final class NodeRuntime implements TransportHandler {
 		this.logs.forEach((log) -> steps.add(() -> log.tick(this.keepForListeners)));
 		steps.addAll(snapshots);
 		steps.addAll(List.of(this.stateRules.room()::tick, upkeep::tick, others::tick, memberChanges::tick));
-		if (this.logs.stream().noneMatch((log) -> log.participants().shareStorage())) {
+		if (!sharesStorage()) {
+			steps.add(keeper);
 			steps.add(() -> this.releases.tick(others.idle(), System.nanoTime()));
 			steps.add(new PeerRooms(this.exchange, this.stateRules.room(), others::peers)::tick);
 		}

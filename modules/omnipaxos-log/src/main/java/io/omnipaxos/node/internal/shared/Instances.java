@@ -17,6 +17,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.log.Replica;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.internal.server.InstanceReport;
@@ -89,6 +90,10 @@ final class Instances implements Participants, Release.Source {
 				facts.put(this.stoppedFact, "");
 			}
 		}
+	}
+
+	FormatLevel formatLevel() {
+		return this.log.formatLevel();
 	}
 
 	Room room() {

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.message.Message;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.Attendance;
 import io.omnipaxos.support.internal.shared.EntryLimit;
@@ -153,11 +154,14 @@ final class LogLoop extends StorageLoop {
 	void open() {
 		this.entryLimit = this.storage.entryLimit();
 		Map<String, SharedLog> found = LogMovedException.unlessMoved(this.storage.logs());
+		FormatLevel level = this.roster.formatLevel();
 		while (!found.keySet().containsAll(this.locals.keySet())) {
 			Set<String> known = found.keySet();
-			create(this.locals.keySet().stream().filter((name) -> !known.contains(name)).toList());
+			create(this.locals.keySet().stream().filter((name) -> !known.contains(name)).toList(),
+					found.isEmpty() ? level.ofNewCluster() : SharedLog.formatLevelOf(found.values()));
 			found = this.storage.logs();
 		}
+		level.update(SharedLog.formatLevelOf(found.values()));
 		Map<String, LogFeed> opened = new TreeMap<>();
 		for (String name : this.locals.keySet()) {
 			opened.put(name, new LogFeed(Objects.requireNonNull(found.get(name)),
@@ -167,8 +171,10 @@ final class LogLoop extends StorageLoop {
 		this.contact.succeeded();
 	}
 
-	private void create(List<String> names) {
-		List<SharedLog> logs = names.stream().map((name) -> new SharedLog(name, drawId(), null, null)).toList();
+	private void create(List<String> names, int formatLevel) {
+		List<SharedLog> logs = names.stream()
+			.map((name) -> new SharedLog(name, drawId(), null, null, formatLevel))
+			.toList();
 		logs.forEach((log) -> this.storage.begin(log.id()));
 		if (!this.storage.register(logs)) {
 			// Another instance was faster.

@@ -15,6 +15,7 @@ import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.internal.heap.RoomReport;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.support.internal.shared.Attendance;
@@ -144,6 +145,11 @@ final class Roster {
 		room().ifPresent((room) -> room.others(reports));
 	}
 
+	/** Returns what this instance knows about the format level. For any thread. */
+	FormatLevel formatLevel() {
+		return this.logs.values().stream().findFirst().map(Instances::formatLevel).orElseGet(FormatLevel::new);
+	}
+
 	private Optional<Room> room() {
 		return this.logs.values().stream().findFirst().map(Instances::room);
 	}
@@ -207,7 +213,7 @@ final class Roster {
 	}
 
 	private static int releaseOf(Instance instance) {
-		return Release.of(instance.facts().get(RELEASE));
+		return Integer.parseInt(instance.facts().getOrDefault(RELEASE, "0"));
 	}
 
 	/** Returns the lowest release of the running instances. For any thread. */

@@ -9,9 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.support.internal.shared.Announcements;
 import io.omnipaxos.support.internal.shared.Attendance;
 import io.omnipaxos.support.internal.shared.Instance;
+import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SharedSnapshot;
 import io.omnipaxos.support.internal.shared.SharedStorage;
 
@@ -99,7 +101,11 @@ final class Upkeep extends StorageLoop {
 		long start = System.nanoTime();
 		this.attendance.attend();
 		this.roster.renew(this.storage, this.announcements.listen());
-		LogMovedException.unlessMoved(this.storage.logs()).forEach((name, log) -> {
+		Map<String, SharedLog> logs = LogMovedException.unlessMoved(this.storage.logs());
+		if (!logs.isEmpty()) {
+			keepFormatLevel(SharedLog.formatLevelOf(logs.values()));
+		}
+		logs.forEach((name, log) -> {
 			SnapshotPublisher publisher = this.publishers.get(name);
 			if (publisher != null) {
 				publisher.found(log.snapshot());
@@ -109,6 +115,16 @@ final class Upkeep extends StorageLoop {
 		this.renewAt = start + PERIOD_NANOS;
 		this.checkedAt = start - PERIOD_NANOS;
 		this.contact.answered();
+	}
+
+	/** A level that a fail-over of the database has lost is stored again. */
+	private void keepFormatLevel(int found) {
+		FormatLevel level = this.roster.formatLevel();
+		int next = level.next(Math.max(found, level.stored().orElse(found)), this.roster.lowestRelease());
+		if (next > found) {
+			this.storage.raiseFormatLevel(next);
+		}
+		level.update(next);
 	}
 
 	@Override

@@ -6,16 +6,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.PeerExchange.Answerer;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.Transport.Peers;
 import org.junit.jupiter.api.Test;
 
+import static io.omnipaxos.support.internal.format.FormatLevels.FIRST;
+import static io.omnipaxos.support.internal.format.FormatLevels.NEWEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Nodes 1 to 3 vote. Others only talk to these. */
@@ -26,6 +30,10 @@ class PeerReleasesTests {
 	private final Map<NodeId, Answerer> running = new HashMap<>();
 
 	private final List<PeerReleases> started = new ArrayList<>();
+
+	private final Map<Long, FormatLevel> levels = new HashMap<>();
+
+	private final List<LevelKeeper> keepers = new ArrayList<>();
 
 	private long nanos;
 
@@ -77,6 +85,56 @@ class PeerReleasesTests {
 		assertThat(afterTwoSeconds(learner)).isEqualTo(Release.CURRENT);
 	}
 
+	@Test
+	void aClusterIsNewOnceAllVotersHaveStartedEmpty() {
+		startEmpty(1, 2, 3);
+		startEmpty(2, 1, 3);
+		assertThat(levelOf(1)).isEmpty();
+
+		startEmpty(3, 1, 2);
+		assertThat(List.of(levelOf(1), levelOf(2), levelOf(3))).containsOnly(OptionalInt.of(NEWEST));
+	}
+
+	@Test
+	void aClusterThatBeginsWithThePreviousReleaseKeepsTheFirstLevel() {
+		startEmpty(1, 2, 3);
+		startEmpty(2, 1, 3);
+		startOld(3);
+		assertThat(levelOf(1)).hasValue(FIRST);
+
+		startEmpty(3, 1, 2);
+		assertThat(List.of(levelOf(1), levelOf(2), levelOf(3))).containsOnly(OptionalInt.of(FIRST));
+	}
+
+	@Test
+	void aRequestedLevelWaitsForANodeWithoutAVote() {
+		startEmpty(1, 2, 3).request(NEWEST);
+		startEmpty(2, 1, 3, 4);
+		startOld(3);
+		startOld(4);
+		assertThat(levelOf(1)).hasValue(FIRST);
+
+		startEmpty(3, 1, 2, 4);
+		assertThat(levelOf(1)).hasValue(FIRST);
+
+		startEmpty(4, 2, 3);
+		assertThat(List.of(levelOf(1), levelOf(4))).containsOnly(OptionalInt.of(NEWEST));
+	}
+
+	private FormatLevel startEmpty(long pid, long... peers) {
+		PeerReleases node = start(pid, peers);
+		this.keepers.add(new LevelKeeper(this.levels.get(pid), new MemoryStorageFactory(), node, true));
+		return this.levels.get(pid);
+	}
+
+	private OptionalInt levelOf(long pid) {
+		for (int round = 0; round < 2; round++) {
+			afterTwoSeconds(this.started.get(0));
+			this.keepers.forEach(LevelKeeper::tick);
+		}
+		return this.levels.get(pid).stored();
+	}
+
 	private int afterTwoSeconds(PeerReleases node) {
 		for (int second = 0; second < 2; second++) {
 			this.nanos += Duration.ofSeconds(1).toNanos();
@@ -100,13 +158,14 @@ class PeerReleasesTests {
 		for (long peer : peers) {
 			addresses.put(new NodeId(peer), "");
 		}
+		this.levels.put(pid, new FormatLevel());
 		PeerReleases node = new PeerReleases(exchangeOf(pid), () -> new Peers(VOTERS, addresses, pid > 3), () -> {
 			Map<NodeId, PeerConnection> connections = new HashMap<>();
 			addresses.keySet()
 				.forEach((peer) -> connections.put(peer,
 						new PeerConnection(this.running.containsKey(peer), "", 0, 0, 0, 0)));
 			return connections;
-		}, Duration.ofSeconds(1));
+		}, this.levels.get(pid), Duration.ofSeconds(1));
 		this.started.add(node);
 		return node;
 	}

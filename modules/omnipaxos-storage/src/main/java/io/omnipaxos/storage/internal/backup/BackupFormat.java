@@ -11,7 +11,13 @@ final class BackupFormat {
 	static final int FIRST_VERSION = 1;
 
 	/** The file has the table of workflows, as any number of {@link #WORKFLOWS}. */
-	static final int VERSION = 2;
+	static final int WITH_TABLE = 2;
+
+	/**
+	 * The cluster is above the first format level. The {@link #HEADER} ends with the
+	 * level, and with whether the file has the table of workflows.
+	 */
+	static final int WITH_LEVEL = 3;
 
 	/**
 	 * The first record: the cluster, its configuration ID, and the time in milliseconds.

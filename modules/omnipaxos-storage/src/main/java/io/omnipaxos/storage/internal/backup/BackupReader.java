@@ -28,6 +28,7 @@ import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.storage.format.EntryBlock;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.format.FormatLevels;
 
 /** Reads a backup file once, and passes on only what its checksums have confirmed. */
 public final class BackupReader {
@@ -102,16 +103,19 @@ public final class BackupReader {
 		// Every version begins with a record, whose checksum tells a later one from
 		// damage.
 		next();
-		if (version < BackupFormat.FIRST_VERSION || version > BackupFormat.VERSION) {
+		if (version < BackupFormat.FIRST_VERSION || version > BackupFormat.WITH_LEVEL) {
 			throw new StorageException(
 					("The backup %s has format %s, and this release reads formats up to %s. Restore it"
 							+ " with the release that wrote it")
-						.formatted(this.file, version, BackupFormat.VERSION),
+						.formatted(this.file, version, BackupFormat.WITH_LEVEL),
 					null);
 		}
 		DataInput fields = fields(BackupFormat.HEADER);
+		boolean hasLevel = version == BackupFormat.WITH_LEVEL;
 		BackupHeader header = new BackupHeader(fields.readUTF(), fields.readInt(),
-				Instant.ofEpochMilli(fields.readLong()), version > BackupFormat.FIRST_VERSION);
+				Instant.ofEpochMilli(fields.readLong()),
+				hasLevel ? FormatLevels.readable(fields.readInt()) : FormatLevels.FIRST,
+				hasLevel ? fields.readBoolean() : version == BackupFormat.WITH_TABLE);
 		for (next(); this.kind != BackupFormat.END; next()) {
 			readLog(sink);
 		}

@@ -45,12 +45,16 @@ public final class BackupWriter implements LogSink {
 		this.checked = new DataOutputStream(new CheckedOutputStream(this.unchecked, this.checksum));
 		write(this.checked, (file) -> {
 			file.write(BackupFormat.signature());
-			file.writeInt(header.hasTable() ? BackupFormat.VERSION : BackupFormat.FIRST_VERSION);
+			file.writeInt(header.version());
 		});
 		record(BackupFormat.HEADER, bytesOf((content) -> {
 			content.writeUTF(header.cluster());
 			content.writeInt(header.configurationId());
 			content.writeLong(header.time().toEpochMilli());
+			if (header.version() == BackupFormat.WITH_LEVEL) {
+				content.writeInt(header.formatLevel());
+				content.writeBoolean(header.hasTable());
+			}
 		}));
 	}
 

@@ -65,6 +65,7 @@ public final class SharedSource {
 		atOneMoment((found) -> {
 			BackupWriter backup = new BackupWriter(out,
 					new BackupHeader(cluster, SharedStorage.CONFIGURATION.configurationId(), time,
+							SharedLog.formatLevelOf(found),
 							found.stream().anyMatch((log) -> tableOf(log).isPresent())));
 			write(found, backup);
 			backup.finish();

@@ -10,6 +10,7 @@ import java.util.List;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.internal.disk.Disk;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.test.storage.SmallDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,7 +103,7 @@ class BackupDirectoryTests {
 
 	private static BackupDirectory.Content empty(long history) {
 		return (target) -> {
-			new BackupWriter(target.begin(), new BackupHeader("kv", 1, NOON)).finish();
+			new BackupWriter(target.begin(), new BackupHeader("kv", 1, NOON, FormatLevels.FIRST)).finish();
 			return history;
 		};
 	}

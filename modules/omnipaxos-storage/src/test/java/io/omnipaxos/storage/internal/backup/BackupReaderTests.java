@@ -20,6 +20,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class BackupReaderTests {
 
-	private static final BackupHeader HEADER = new BackupHeader("shop", 3, Instant.parse("2026-01-02T03:04:05Z"));
+	private static final BackupHeader HEADER = new BackupHeader("shop", 3, Instant.parse("2026-01-02T03:04:05Z"),
+			FormatLevels.FIRST);
 
 	@TempDir
 	private Path directory;
@@ -120,12 +122,12 @@ class BackupReaderTests {
 
 	@Test
 	void aLaterFormatIsNamed() throws IOException {
-		ByteBuffer later = ByteBuffer.allocate(100).put(BackupFormat.signature()).putInt(3).put((byte) 1).putInt(0);
+		ByteBuffer later = ByteBuffer.allocate(100).put(BackupFormat.signature()).putInt(4).put((byte) 1).putInt(0);
 		CRC32C checksum = new CRC32C();
 		checksum.update(later.array(), 0, later.position());
 		later.putInt((int) checksum.getValue()).putInt((int) checksum.getValue());
 
-		assertIsRefused(later.array(), "has format 3, and this release reads formats up to 2");
+		assertIsRefused(later.array(), "has format 4, and this release reads formats up to 3");
 	}
 
 	@Test

@@ -58,6 +58,9 @@ public interface SharedStorage extends AutoCloseable {
 	 */
 	void markMoved(@Nullable String destination);
 
+	/** Gives all logs of the cluster at least this format level. */
+	void raiseFormatLevel(int level);
+
 	/**
 	 * Returns the limit of entries, which may change with the connection. It is at least
 	 * {@link #PIECE_BYTES}. Takes no query while the connection is open.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.base.Portions;
@@ -16,8 +15,6 @@ import io.omnipaxos.work.internal.state.UserCommand.Start;
 import io.omnipaxos.work.internal.state.UserCommand.StartAll;
 import io.omnipaxos.work.internal.state.UserCommand.StartAll.Declined;
 import io.omnipaxos.work.internal.state.WorkTable;
-
-import static io.omnipaxos.node.internal.release.Release.V0_0_8;
 
 /**
  * Sends the starts of this node in their order. Those that come while a command is in
@@ -32,8 +29,6 @@ final class StartBatches {
 	private final Replicated<WorkTable> table;
 
 	private final Setup setup;
-
-	private final FormatLevel level;
 
 	private List<Pending> gathered = new ArrayList<>();
 
@@ -50,7 +45,6 @@ final class StartBatches {
 	StartBatches(Replicated<WorkTable> table, Setup setup) {
 		this.table = table;
 		this.setup = setup;
-		this.level = FormatLevel.of(table.log());
 	}
 
 	/**
@@ -58,9 +52,6 @@ final class StartBatches {
 	 * @param hurried whether it need not wait for a few earlier commands
 	 */
 	CompletableFuture<Boolean> submit(UserCommand<Boolean> alone, StartOrder order, boolean hurried) {
-		if (!this.level.allows(V0_0_8)) {
-			return order.send(() -> this.table.submit(alone));
-		}
 		Enqueue item = (alone instanceof Enqueue enqueue) ? enqueue : Enqueue.of((Start) alone);
 		long size = item.start().size();
 		long limit = Math.min(Portions.BYTES, this.setup.roomOfEntry());

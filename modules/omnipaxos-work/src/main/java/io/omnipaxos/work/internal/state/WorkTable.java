@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.state.Applied;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.node.state.internal.FewEvents;
@@ -175,9 +175,9 @@ public final class WorkTable implements FewEvents, KnowsSize, LargeMaps {
 				+ ((this.archive != null) ? this.archive.heapBytes() : 0);
 	}
 
-	/** Returns the format level, on which the effect of a command may depend. */
+	/** Returns 7 or 8, which selects the rules by which commands are applied. */
 	public int level() {
-		return (this.formatLevel != null) ? this.formatLevel : FormatLevel.FIRST;
+		return (this.formatLevel != null) ? this.formatLevel : Release.V0_0_7;
 	}
 
 	public Map<String, Work> works() {

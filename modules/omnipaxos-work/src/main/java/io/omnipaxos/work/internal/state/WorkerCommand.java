@@ -205,8 +205,8 @@ public sealed interface WorkerCommand<R extends @Nullable Object> extends WorkCo
 	}
 
 	/**
-	 * Raises the format level to 8. A further level needs a new command, because release
-	 * 0.0.8 applies this one with any number, instead of stopping at it.
+	 * Makes the table follow the rules of level 8. Further rules need a new command,
+	 * because every release applies this one with any number, instead of stopping at it.
 	 */
 	record RaiseLevel(int level) implements WorkerCommand<@Nullable Void> {
 
