@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.SubscriptionStatus;
 import io.omnipaxos.node.Watcher;
 
 /**
@@ -99,6 +100,16 @@ final class FixedLog {
 
 		@Override
 		public <R> CompletableFuture<R> read(Supplier<R> query) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public <R> CompletableFuture<R> read(long position, Supplier<R> query) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public SubscriptionStatus status() {
 			throw new UnsupportedOperationException();
 		}
 

@@ -33,10 +33,8 @@ public interface ReplicatedLog<T> {
 	/** Returns the name of the log, the same on every node. */
 	String name();
 
-	/** Returns the name of the log's cluster, or an empty text. */
-	default String clusterName() {
-		return "";
-	}
+	/** Returns the name of the log's cluster. */
+	String clusterName();
 
 	/**
 	 * Appends an entry and completes once the cluster has decided it.
@@ -99,9 +97,7 @@ public interface ReplicatedLog<T> {
 	 * @param maxBytes size of the stored entries; snapshots are not counted
 	 * @return entries, or nothing if the range is not within the log
 	 */
-	default Optional<List<LogEntry<T>>> read(long from, long to, long maxBytes) {
-		return read(from, Math.min(to, from + 1));
-	}
+	Optional<List<LogEntry<T>>> read(long from, long to, long maxBytes);
 
 	/**
 	 * Reads all decided entries from an index on.
@@ -121,9 +117,7 @@ public interface ReplicatedLog<T> {
 	 * the text of {@link #position(long)}, and pass it to {@link #watch(String, Watcher)}
 	 */
 	@Deprecated(since = "0.1.0")
-	default LogPlace place(long index) {
-		return new LogPlace("", "", index >= indexes().compacted());
-	}
+	LogPlace place(long index);
 
 	/**
 	 * Completes with an index below which all appends are that completed on any node
@@ -175,9 +169,7 @@ public interface ReplicatedLog<T> {
 	 * @param options options
 	 * @return subscription, which has to be closed when it is no longer needed
 	 */
-	default Subscription follow(long from, LogListener<T> listener, FollowOptions options) {
-		throw new UnsupportedOperationException("This log can only be followed without options");
-	}
+	Subscription follow(long from, LogListener<T> listener, FollowOptions options);
 
 	/**
 	 * Passes the entries after a position to a watcher, as {@link #follow} does for an
@@ -201,9 +193,7 @@ public interface ReplicatedLog<T> {
 	}
 
 	/** Same as {@link #watch(String, Watcher)}, with options. */
-	default Subscription watch(@Nullable String position, Watcher<T> watcher, FollowOptions options) {
-		throw new UnsupportedOperationException("This log can't be watched");
-	}
+	Subscription watch(@Nullable String position, Watcher<T> watcher, FollowOptions options);
 
 	/**
 	 * Returns the position from which a {@linkplain #watch(String, Watcher) watch} begins
@@ -214,18 +204,14 @@ public interface ReplicatedLog<T> {
 	 * refuse the position
 	 * @throws IllegalArgumentException if this node has not decided so many entries
 	 */
-	default String position(long index) {
-		throw new UnsupportedOperationException("This log can't be watched");
-	}
+	String position(long index);
 
 	/**
 	 * Returns the status of each subscription on this node, including those that have
 	 * failed, until they are closed. Of the watches with one name, only the slowest is
 	 * included.
 	 */
-	default List<SubscriptionStatus> subscriptions() {
-		return List.of();
-	}
+	List<SubscriptionStatus> subscriptions();
 
 	/**
 	 * Pauses a listener on this node after its current call. A restart of the node
@@ -234,18 +220,14 @@ public interface ReplicatedLog<T> {
 	 * @param subscription name in {@link #subscriptions()}
 	 * @return whether there is such a listener, and it can be paused
 	 */
-	default boolean pause(String subscription) {
-		return false;
-	}
+	boolean pause(String subscription);
 
 	/**
 	 * Resumes a listener that was {@linkplain #pause paused}, or that has failed after
 	 * its last {@linkplain FollowOptions#attempts attempt}.
 	 * @return whether there is such a listener
 	 */
-	default boolean resume(String subscription) {
-		return false;
-	}
+	boolean resume(String subscription);
 
 	/**
 	 * Combines entries like a snapshot does, without changing the log.
@@ -255,9 +237,7 @@ public interface ReplicatedLog<T> {
 	 * instead
 	 */
 	@Deprecated(since = "0.1.0")
-	default Optional<Object> fold(List<T> entries) {
-		return Optional.empty();
-	}
+	Optional<Object> fold(List<T> entries);
 
 	/**
 	 * Drops the entries below {@code index} on every node. Only works at the leader, and

@@ -57,14 +57,10 @@ public interface Subscription extends AutoCloseable {
 	 * @return future of the result, which fails like that of {@link #reached}, and with
 	 * the exception of the query
 	 */
-	default <R> CompletableFuture<R> read(long position, Supplier<R> query) {
-		throw new UnsupportedOperationException("This subscription can't run queries at a position");
-	}
+	<R> CompletableFuture<R> read(long position, Supplier<R> query);
 
 	/** Returns the status of the subscription. */
-	default SubscriptionStatus status() {
-		throw new UnsupportedOperationException("This subscription does not report its status");
-	}
+	SubscriptionStatus status();
 
 	/**
 	 * Returns the failure that ended the subscription. Empty while it is running, and
@@ -76,9 +72,7 @@ public interface Subscription extends AutoCloseable {
 	 * Completes once the subscription has ended, for example to end a stream to a client.
 	 * @return future that fails with the {@link #failure()}, if there is one
 	 */
-	default CompletableFuture<Void> ended() {
-		throw new UnsupportedOperationException("This subscription does not report its end");
-	}
+	CompletableFuture<Void> ended();
 
 	/**
 	 * Ends the subscription. The listener receives nothing more. Waits for its current

@@ -68,14 +68,10 @@ public interface DurableWork {
 	 * @return future of the id, which completes once the cluster or the transaction has
 	 * stored the job
 	 */
-	default <B, A> CompletableFuture<String> enqueue(DurableJob<B, A> job, A argument) {
-		throw unsupported();
-	}
+	<B, A> CompletableFuture<String> enqueue(DurableJob<B, A> job, A argument);
 
 	/** Starts a job or a workflow with a generated id, by the name of its method. */
-	default CompletableFuture<String> enqueue(String method, Object argument) {
-		throw unsupported();
-	}
+	CompletableFuture<String> enqueue(String method, Object argument);
 
 	/**
 	 * {@linkplain #enqueue(DurableJob, Object) Starts a job} for each argument, in their
@@ -94,19 +90,13 @@ public interface DurableWork {
 	 * @throws IllegalArgumentException if one of the arguments can't be stored. No job is
 	 * started then
 	 */
-	default <B, A> CompletableFuture<List<String>> enqueueAll(DurableJob<B, A> job, Collection<? extends A> arguments) {
-		return idsOf(arguments.stream().map((argument) -> enqueue(job, argument)).toList());
-	}
+	<B, A> CompletableFuture<List<String>> enqueueAll(DurableJob<B, A> job, Collection<? extends A> arguments);
 
 	/** Starts a job or a workflow for each argument, by the name of its method. */
-	default CompletableFuture<List<String>> enqueueAll(String method, Collection<?> arguments) {
-		return idsOf(arguments.stream().map((argument) -> enqueue(method, argument)).toList());
-	}
+	CompletableFuture<List<String>> enqueueAll(String method, Collection<?> arguments);
 
 	/** Starts a job once for each id, as {@link #start} starts a workflow. */
-	default <B, A> CompletableFuture<Boolean> enqueue(String id, DurableJob<B, A> job, A argument) {
-		throw unsupported();
-	}
+	<B, A> CompletableFuture<Boolean> enqueue(String id, DurableJob<B, A> job, A argument);
 
 	/**
 	 * {@linkplain #enqueue(DurableJob, Object) Starts a job} that waits for a time,
@@ -115,14 +105,10 @@ public interface DurableWork {
 	 * @throws IllegalArgumentException if the job has {@link Durable#perKey}, because it
 	 * would block its key while it waits
 	 */
-	default <B, A> CompletableFuture<String> enqueueAt(Instant time, DurableJob<B, A> job, A argument) {
-		throw unsupported();
-	}
+	<B, A> CompletableFuture<String> enqueueAt(Instant time, DurableJob<B, A> job, A argument);
 
 	/** Starts a job that waits for a time, by the name of its method. */
-	default CompletableFuture<String> enqueueAt(Instant time, String job, Object argument) {
-		throw unsupported();
-	}
+	CompletableFuture<String> enqueueAt(Instant time, String job, Object argument);
 
 	/**
 	 * Answers what a workflow {@linkplain Steps#await awaits}, or will await. The first
@@ -151,9 +137,7 @@ public interface DurableWork {
 	 * ended, is being undone, or waits for another type. If the workflow ends without
 	 * taking a stored message, its status and a warning in the log say so
 	 */
-	default CompletableFuture<Boolean> send(String id, String name, Object value, String messageId) {
-		throw unsupported();
-	}
+	CompletableFuture<Boolean> send(String id, String name, Object value, String messageId);
 
 	/**
 	 * Returns the result of a workflow.
@@ -173,9 +157,7 @@ public interface DurableWork {
 	 * under a name, also after its end.
 	 * @return future of the value, or of nothing if there is none yet
 	 */
-	default <R> CompletableFuture<Optional<R>> progress(String id, String name, Class<R> type) {
-		throw unsupported();
-	}
+	<R> CompletableFuture<Optional<R>> progress(String id, String name, Class<R> type);
 
 	/**
 	 * Waits until a workflow has published
@@ -194,9 +176,7 @@ public interface DurableWork {
 	 * @return future of the value. It fails with a {@link WorkFailedException} if the
 	 * workflow ends or fails without it, and otherwise as that of {@link #result} does
 	 */
-	default <R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type, Predicate<? super R> wanted) {
-		throw unsupported();
-	}
+	<R> CompletableFuture<R> awaitProgress(String id, String name, Class<R> type, Predicate<? super R> wanted);
 
 	/**
 	 * Retries a workflow that failed or has a failed branch, with all its failed steps,
@@ -211,9 +191,7 @@ public interface DurableWork {
 	 * stuck
 	 * @return future of their number
 	 */
-	default CompletableFuture<Integer> retry(WorkFilter filter) {
-		throw unsupported();
-	}
+	CompletableFuture<Integer> retry(WorkFilter filter);
 
 	/**
 	 * Cancels a workflow. No further step begins. One that is running ends first, and is
@@ -243,9 +221,7 @@ public interface DurableWork {
 	 * @return future of their number, which completes once that is decided for all
 	 * @throws IllegalArgumentException if the filter selects workflows that have ended
 	 */
-	default CompletableFuture<Integer> cancelAll(WorkFilter filter) {
-		throw unsupported();
-	}
+	CompletableFuture<Integer> cancelAll(WorkFilter filter);
 
 	/**
 	 * Erases the argument, the result, the progress and the steps of a finished workflow,
@@ -254,9 +230,7 @@ public interface DurableWork {
 	 * @return future that completes once no call or query returns the values. They leave
 	 * the stored log with its next snapshot, within a day by default
 	 */
-	default CompletableFuture<Void> erase(String id) {
-		throw unsupported();
-	}
+	CompletableFuture<Void> erase(String id);
 
 	/**
 	 * Pauses a method in the whole cluster, until it is {@linkplain #resume resumed}.
@@ -265,17 +239,13 @@ public interface DurableWork {
 	 * @param method name of the method, such as {@code orders.fulfil}
 	 * @return future that completes once this is decided
 	 */
-	default CompletableFuture<Void> pause(String method) {
-		throw unsupported();
-	}
+	CompletableFuture<Void> pause(String method);
 
 	/**
 	 * Lets the workflows of a paused method continue. Nothing happens if it is not
 	 * paused.
 	 */
-	default CompletableFuture<Void> resume(String method) {
-		throw unsupported();
-	}
+	CompletableFuture<Void> resume(String method);
 
 	/**
 	 * Starts an additional turn of a schedule, with the present time as its argument. The
@@ -283,9 +253,7 @@ public interface DurableWork {
 	 * @param method name of a method that has a schedule on this node
 	 * @return future of the id of the workflow, which completes once that is stored
 	 */
-	default CompletableFuture<String> runNow(String method) {
-		throw unsupported();
-	}
+	CompletableFuture<String> runNow(String method);
 
 	/** Returns the status of a workflow, or nothing if it is not known, or no longer. */
 	CompletableFuture<Optional<WorkStatus>> status(String id);
@@ -295,9 +263,7 @@ public interface DurableWork {
 	 * those of one that has ended are kept as long as its result. Otherwise, they are
 	 * only kept for a while, in the memory of this node.
 	 */
-	default CompletableFuture<List<StepStatus>> steps(String id) {
-		throw unsupported();
-	}
+	CompletableFuture<List<StepStatus>> steps(String id);
 
 	/**
 	 * Returns some of the workflows in a state, as far as this node knows.
@@ -310,23 +276,12 @@ public interface DurableWork {
 	 * @param after last id of the previous page, or {@code null} for the first page
 	 * @param most how many at most
 	 */
-	default CompletableFuture<List<WorkStatus>> list(WorkFilter filter, @Nullable String after, int most) {
-		throw unsupported();
-	}
+	CompletableFuture<List<WorkStatus>> list(WorkFilter filter, @Nullable String after, int most);
 
 	/**
 	 * Returns how many workflows are running, waiting, stuck and failed, as far as this
 	 * node knows.
 	 */
 	CompletableFuture<Map<State, Integer>> count();
-
-	private static CompletableFuture<List<String>> idsOf(List<CompletableFuture<String>> jobs) {
-		return CompletableFuture.allOf(jobs.toArray(CompletableFuture<?>[]::new))
-			.thenApply((stored) -> jobs.stream().map(CompletableFuture::join).toList());
-	}
-
-	private UnsupportedOperationException unsupported() {
-		return new UnsupportedOperationException("%s was written for an earlier release".formatted(getClass()));
-	}
 
 }

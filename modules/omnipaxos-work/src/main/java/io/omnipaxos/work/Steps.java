@@ -32,9 +32,7 @@ import tools.jackson.core.type.TypeReference;
 public interface Steps {
 
 	/** Returns the id of the workflow. */
-	default String id() {
-		throw unsupported();
-	}
+	String id();
 
 	/**
 	 * Runs a step, or returns what it returned before. The result is stored before this
@@ -56,9 +54,7 @@ public interface Steps {
 	 * Runs a step whose result has a generic type: {@code new TypeReference<List<Seat>>()
 	 * {}}.
 	 */
-	default <R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step) {
-		throw unsupported();
-	}
+	<R extends @Nullable Object> R run(String name, TypeReference<R> type, StepCall<? extends R> step);
 
 	/** Runs a step without a result. */
 	@SuppressWarnings("NullAway")
@@ -81,17 +77,13 @@ public interface Steps {
 	 * if it throws one of this class, or one that is caused by it. Call it once for each
 	 * class.
 	 */
-	default Steps failOn(Class<? extends Throwable> type) {
-		throw unsupported();
-	}
+	Steps failOn(Class<? extends Throwable> type);
 
 	/**
 	 * Returns the same steps with other pauses between attempts. Each is twice as long as
 	 * the one before, up to the longest, and varies at random by a quarter.
 	 */
-	default Steps pauses(Duration first, Duration longest) {
-		throw unsupported();
-	}
+	Steps pauses(Duration first, Duration longest);
 
 	/**
 	 * Returns the same steps with a time limit for each attempt, which then runs on a
@@ -100,9 +92,7 @@ public interface Steps {
 	 * {@link java.util.concurrent.TimeoutException}. If it ignores the interrupt, it may
 	 * still take effect later.
 	 */
-	default Steps timeout(Duration limit) {
-		throw unsupported();
-	}
+	Steps timeout(Duration limit);
 
 	/**
 	 * Returns the same steps, each of which runs in a transaction of the application's
@@ -116,9 +106,7 @@ public interface Steps {
 	 * With JPA, the step's timeout covers the flush. A {@code TransactionTemplate} that
 	 * joins the step's transaction does not raise its isolation.
 	 */
-	default Steps inTransaction() {
-		throw unsupported();
-	}
+	Steps inTransaction();
 
 	/**
 	 * Returns the same steps, each of which runs {@linkplain #inTransaction() in a
@@ -127,25 +115,19 @@ public interface Steps {
 	 * @param isolation a level of JDBC, such as
 	 * {@code Connection.TRANSACTION_SERIALIZABLE}
 	 */
-	default Steps inTransaction(int isolation) {
-		throw unsupported();
-	}
+	Steps inTransaction(int isolation);
 
 	/**
 	 * Returns the same steps with a limit for {@link #all}: so many branches are in
 	 * progress at most. One that waits counts, too.
 	 */
-	default Steps atOnce(int most) {
-		throw unsupported();
-	}
+	Steps atOnce(int most);
 
 	/**
 	 * Returns the same steps with a limit for {@link #all}: so many attempts and children
 	 * of its branches begin within a second at most.
 	 */
-	default Steps perSecond(int most) {
-		throw unsupported();
-	}
+	Steps perSecond(int most);
 
 	/**
 	 * Waits, and needs no thread meanwhile.
@@ -157,9 +139,7 @@ public interface Steps {
 	 * Waits until a time, or not at all if that has passed.
 	 * @param name name of the step, of 1 to 100 characters
 	 */
-	default void sleepUntil(String name, Instant time) {
-		throw unsupported();
-	}
+	void sleepUntil(String name, Instant time);
 
 	/**
 	 * Waits for an {@linkplain DurableWork#answer answer}, for as long as it takes.
@@ -179,18 +159,14 @@ public interface Steps {
 	 * it takes. Unlike other steps, it may be called again with the same name.
 	 * @param name name of the messages, of 1 to 100 characters
 	 */
-	default <R> R next(String name, Class<R> type) {
-		throw unsupported();
-	}
+	<R> R next(String name, Class<R> type);
 
 	/**
 	 * Waits for the next message of a name for some time.
 	 * @return message, or nothing if there was none in time. A later one is kept for the
 	 * next call
 	 */
-	default <R> Optional<R> next(String name, Class<R> type, Duration atMost) {
-		throw unsupported();
-	}
+	<R> Optional<R> next(String name, Class<R> type, Duration atMost);
 
 	/**
 	 * Runs another durable method as a child, and waits for its result without a thread.
@@ -201,15 +177,11 @@ public interface Steps {
 	 * @param type class of the result, {@code Void.class} if it is not needed
 	 * @throws StepFailedException if the child has failed or was cancelled
 	 */
-	default <B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
-			Class<R> type) {
-		throw unsupported();
-	}
+	<B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
+			Class<R> type);
 
 	/** Runs a child by the name of its method, such as {@code quotes.find}. */
-	default <R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type) {
-		throw unsupported();
-	}
+	<R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type);
 
 	/**
 	 * Returns whether steps that a release adds here apply to this workflow: false if an
@@ -218,9 +190,7 @@ public interface Steps {
 	 * calls and later runs get the same answer. The first call can't be in a branch.
 	 * @param name name of the change, of 1 to 100 characters
 	 */
-	default boolean added(String name) {
-		throw unsupported();
-	}
+	boolean added(String name);
 
 	/**
 	 * Runs several branches at the same time, each with its own steps, and waits for all.
@@ -269,10 +239,8 @@ public interface Steps {
 	 * @param elements at least one
 	 * @throws StepFailedException if all branches have dropped out
 	 */
-	default <E, R extends @Nullable Object> R first(String name, List<E> elements,
-			Function<? super E, ? extends R> branch) {
-		throw unsupported();
-	}
+	<E, R extends @Nullable Object> R first(String name, List<E> elements,
+			Function<? super E, ? extends R> branch);
 
 	/**
 	 * Returns the result of the {@linkplain #first(String, List, Function) first} of two
@@ -296,9 +264,7 @@ public interface Steps {
 	 * {@linkplain StepFailedException#isCausedBy is caused by} a
 	 * {@link java.util.concurrent.TimeoutException}
 	 */
-	default <R extends @Nullable Object> R within(String name, Duration limit, Supplier<? extends R> branch) {
-		throw unsupported();
-	}
+	<R extends @Nullable Object> R within(String name, Duration limit, Supplier<? extends R> branch);
 
 	/**
 	 * Has this workflow {@linkplain DurableWork#cancel cancelled} unless it ends or
@@ -306,9 +272,7 @@ public interface Steps {
 	 * once, and not in a branch.
 	 * @param limit counts from when the workflow first comes to this call
 	 */
-	default void deadline(Duration limit) {
-		throw unsupported();
-	}
+	void deadline(Duration limit);
 
 	/**
 	 * Publishes a value that callers can {@linkplain DurableWork#progress read}, or
@@ -321,9 +285,7 @@ public interface Steps {
 	 * workflow publishes nothing more.
 	 * @param name name of the value, of 1 to 100 characters
 	 */
-	default void publish(String name, Object value) {
-		throw unsupported();
-	}
+	void publish(String name, Object value);
 
 	/**
 	 * Leaves the method, and begins it again with another argument and no steps, so that
@@ -335,9 +297,7 @@ public interface Steps {
 	 * {@code return steps.restart(next)}
 	 */
 	@SuppressWarnings("TypeParameterUnusedInFormals")
-	default <R> R restart(Object argument) {
-		throw unsupported();
-	}
+	<R> R restart(Object argument);
 
 	/**
 	 * Adds a step that runs if the workflow is {@linkplain DurableWork#cancel cancelled}
@@ -350,9 +310,5 @@ public interface Steps {
 	 * @param name name of the step, of 1 to 100 characters
 	 */
 	void onCancel(String name, StepAction step);
-
-	private UnsupportedOperationException unsupported() {
-		return new UnsupportedOperationException("%s was written for an earlier release".formatted(getClass()));
-	}
 
 }

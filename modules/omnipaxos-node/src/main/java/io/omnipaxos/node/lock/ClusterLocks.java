@@ -88,9 +88,7 @@ public interface ClusterLocks {
 	 * @param name name of the lock, at most 200 characters
 	 * @return future that completes once another running node holds the lock
 	 */
-	default CompletableFuture<Void> whenHeldElsewhere(String name) {
-		return CompletableFuture.completedFuture(null);
-	}
+	CompletableFuture<Void> whenHeldElsewhere(String name);
 
 	/**
 	 * Waits for a lock, runs an action, and releases the lock. Must not be called in a

@@ -99,17 +99,13 @@ public interface Replicated<S> {
 	 * unknown.
 	 * @param name name of 1 to 200 characters, or {@code null} for none
 	 */
-	default CompletableFuture<Void> submitLater(@Nullable String name, Instant time, Command<? super S, ?> command) {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException("This state can't schedule commands"));
-	}
+	CompletableFuture<Void> submitLater(@Nullable String name, Instant time, Command<? super S, ?> command);
 
 	/**
 	 * Cancels the scheduled command with a name, if it was not applied yet.
 	 * @return future that completes once it was applied, or certainly will not be
 	 */
-	default CompletableFuture<Void> cancelLater(String name) {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException("This state can't schedule commands"));
-	}
+	CompletableFuture<Void> cancelLater(String name);
 
 	/**
 	 * Adds a listener for failures of commands that were scheduled, or that were returned
@@ -118,8 +114,7 @@ public interface Replicated<S> {
 	 * warning. The listener runs on the thread that applies commands, and must not block
 	 * it.
 	 */
-	default void onLaterFailure(Consumer<LaterFailure> listener) {
-	}
+	void onLaterFailure(Consumer<LaterFailure> listener);
 
 	/**
 	 * Runs a query that sees every command that was answered on any node before this
@@ -153,14 +148,10 @@ public interface Replicated<S> {
 	 * is no state on this node, and with {@link UnsupportedOperationException} for a
 	 * state that has a {@link StateStore}
 	 */
-	default CompletableFuture<StateCopy<S>> copy() {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException("This state can't be copied"));
-	}
+	CompletableFuture<StateCopy<S>> copy();
 
 	/** Returns the classes of the events that commands may publish. */
-	default Set<Class<?>> events() {
-		return Set.of();
-	}
+	Set<Class<?>> events();
 
 	/**
 	 * Passes the events that commands {@linkplain Applied#publish publish} to a listener,
@@ -180,9 +171,7 @@ public interface Replicated<S> {
 	 * @return subscription, which has to be closed when it is no longer needed
 	 * @throws IllegalArgumentException if the state has no events of that class
 	 */
-	default <E> Subscription followEvents(Class<E> type, long from, EventsListener<E> listener, FollowOptions options) {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	<E> Subscription followEvents(Class<E> type, long from, EventsListener<E> listener, FollowOptions options);
 
 	/**
 	 * Same as above, for events of several classes. If other events are dropped, the
@@ -190,10 +179,8 @@ public interface Replicated<S> {
 	 * @param types classes or common supertypes of the events
 	 * @throws IllegalArgumentException if the state has no events of one of them
 	 */
-	default <E> Subscription followEvents(Set<Class<? extends E>> types, long from, EventsListener<E> listener,
-			FollowOptions options) {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	<E> Subscription followEvents(Set<Class<? extends E>> types, long from, EventsListener<E> listener,
+			FollowOptions options);
 
 	/**
 	 * Passes the events after a position to a watcher, as {@link ReplicatedLog#watch}
@@ -218,10 +205,8 @@ public interface Replicated<S> {
 	}
 
 	/** Same as {@link #watchEvents(Class, String, Watcher)}, with options. */
-	default <E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher,
-			FollowOptions options) {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	<E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher,
+			FollowOptions options);
 
 	/**
 	 * Returns the position from which a {@linkplain #watchEvents(Class, String, Watcher)
@@ -233,9 +218,7 @@ public interface Replicated<S> {
 	 * @return future of the position, once this node has applied all commands before it
 	 * @throws IllegalArgumentException if the state has no events of that class
 	 */
-	default CompletableFuture<String> eventPosition(Class<?> type, long index) {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	CompletableFuture<String> eventPosition(Class<?> type, long index);
 
 	/**
 	 * Identifies a position among the events of some classes, and the history that it
@@ -250,17 +233,13 @@ public interface Replicated<S> {
 	 * {@link #watchEvents(Class, String, Watcher)}
 	 */
 	@Deprecated(since = "0.1.0")
-	default CompletableFuture<LogPlace> place(Set<? extends Class<?>> types, long index) {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	CompletableFuture<LogPlace> place(Set<? extends Class<?>> types, long index);
 
 	/**
 	 * Returns the effects, which call other services for {@linkplain Applied#publish
 	 * published} events: on one node at a time, and with a result that counts once.
 	 */
-	default StateEffects<S> effects() {
-		throw new UnsupportedOperationException("This state can't publish events");
-	}
+	StateEffects<S> effects();
 
 	/**
 	 * Sets how many of the latest requests with an id the state remembers. The setting is
@@ -278,10 +257,7 @@ public interface Replicated<S> {
 	 * @return future that completes once this is decided and applied on this node. Fails
 	 * with {@link StateUnavailableException} while the clocks of a majority are not known
 	 */
-	default CompletableFuture<Void> resetTime() {
-		return CompletableFuture
-			.failedFuture(new UnsupportedOperationException("The time of this state can't be reset"));
-	}
+	CompletableFuture<Void> resetTime();
 
 	/**
 	 * Returns a digest of the state, which is equal on nodes with equal states. Nodes
