@@ -54,7 +54,6 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 
 	static final Duration LONGEST_TIME = Duration.ofHours(1);
 
-	@ConstructorBinding
 	public OmniPaxosProperties {
 		peers = Map.copyOf(peers);
 		checkTime("tick-interval", tickInterval, Duration.ofMillis(1), "be at least one millisecond");
@@ -73,14 +72,6 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 		if (peerAddress != null) {
 			PeerAddresses.checkPattern(peerAddress);
 		}
-	}
-
-	/** As it was before addresses could have a pattern. */
-	public OmniPaxosProperties(@Nullable Path configFile, Cluster cluster, Server server, Map<Long, URI> peers,
-			Duration tickInterval, Duration electionTimeout, Duration resendTimeout, Duration flushTimeout,
-			int batchSize, int bufferSize, Limits limits, Storage storage, Shutdown shutdown) {
-		this(configFile, cluster, server, peers, tickInterval, electionTimeout, resendTimeout, flushTimeout, batchSize,
-				bufferSize, limits, storage, shutdown, null);
 	}
 
 	/**
@@ -136,19 +127,6 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 			@DefaultValue Map<String, Integer> begunIn, @DefaultValue("false") boolean join,
 			@Nullable String discovery) {
 
-		/** As it was before nodes could join. */
-		public Cluster(String name, int configurationId, List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
-				Map<String, Integer> begunIn) {
-			this(name, configurationId, nodes, flexibleQuorum, begunIn, false);
-		}
-
-		/** As it was before instances could find each other. */
-		public Cluster(String name, int configurationId, List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
-				Map<String, Integer> begunIn, boolean join) {
-			this(name, configurationId, nodes, flexibleQuorum, begunIn, join, null);
-		}
-
-		@ConstructorBinding
 		public Cluster {
 			// An empty element between or after commas is bound as null.
 			check(nodes.stream().allMatch(Objects::nonNull), "cluster.nodes", nodes,
@@ -267,12 +245,6 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	public record Storage(@Nullable Type type, @Nullable Long snapshotEvery, @DefaultValue Memory memory,
 			@DefaultValue List<String> givenUp) {
 
-		/** Creates settings of a node that has given up no storage. */
-		public Storage(@Nullable Type type, @Nullable Long snapshotEvery, Memory memory) {
-			this(type, snapshotEvery, memory, List.of());
-		}
-
-		@ConstructorBinding
 		public Storage {
 			givenUp = List.copyOf(givenUp);
 			check(snapshotEvery == null || snapshotEvery > 0, "storage.snapshot-every", String.valueOf(snapshotEvery),
@@ -329,12 +301,6 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 */
 	public record Shutdown(@DefaultValue("2s") Duration handOverTimeout, @DefaultValue("20s") Duration voteTimeout) {
 
-		/** As it was before instances could replace each other. */
-		public Shutdown(Duration handOverTimeout) {
-			this(handOverTimeout, Duration.ofSeconds(20));
-		}
-
-		@ConstructorBinding
 		public Shutdown {
 			checkTime("shutdown.vote-timeout", voteTimeout, Duration.ZERO, "not be negative");
 			checkTime("shutdown.hand-over-timeout", handOverTimeout, Duration.ZERO, "not be negative");

@@ -135,11 +135,6 @@ public record ReplicaStatus(NodeId pid, int configurationId, Role role, @Nullabl
 	public record PeerStatus(NodeId pid, boolean connected, long decidedIndex, long acceptedIndex, long ticksSinceHeard,
 			boolean holdsAnotherLog) {
 
-		/** Creates the status of a node that holds the same log, as far as is known. */
-		public PeerStatus(NodeId pid, boolean connected, long decidedIndex, long acceptedIndex, long ticksSinceHeard) {
-			this(pid, connected, decidedIndex, acceptedIndex, ticksSinceHeard, false);
-		}
-
 		/** Returns the status of this node as not connected. */
 		private PeerStatus lost() {
 			return new PeerStatus(this.pid, false, this.decidedIndex, this.acceptedIndex, this.ticksSinceHeard,

@@ -23,12 +23,6 @@ import org.jspecify.annotations.Nullable;
 public record SubscriptionStatus(String name, long position, long behind, Condition condition, @Nullable String reason,
 		@Nullable Instant since, Duration late) {
 
-	/** Describes a subscription that is up to date. */
-	public SubscriptionStatus(String name, long position, long behind, Condition condition, @Nullable String reason,
-			@Nullable Instant since) {
-		this(name, position, behind, condition, reason, since, Duration.ZERO);
-	}
-
 	/** Returns this status for a number of decided entries. */
 	public SubscriptionStatus behind(long decided) {
 		return new SubscriptionStatus(this.name, this.position, Math.max(0, decided - this.position), this.condition,

@@ -59,28 +59,6 @@ public record LogDescriptor(String role, String phase, @Nullable Long leader, Ba
 		List<PeerDescriptor> peers, List<SubscriptionDescriptor> subscriptions, @Nullable String code,
 		@Nullable String reason) implements OperationResponseBody {
 
-	/** Creates a description without a reason. */
-	public LogDescriptor(String role, String phase, @Nullable Long leader, BallotDescriptor promise,
-			BallotDescriptor acceptedRound, long compactedIndex, long decidedIndex, long acceptedIndex, int pending,
-			boolean quorumConnected, boolean full, boolean begun, boolean stopped, @Nullable String goesOnIn,
-			@Nullable Long missingFrom, @Nullable Long writingMillis, @Nullable Long heldUpMillis,
-			@Nullable String failure, List<PeerDescriptor> peers, List<SubscriptionDescriptor> subscriptions) {
-		this(role, phase, leader, promise, acceptedRound, compactedIndex, decidedIndex, acceptedIndex, pending,
-				quorumConnected, full, begun, stopped, goesOnIn, missingFrom, writingMillis, heldUpMillis, failure,
-				peers, subscriptions, null, null);
-	}
-
-	/** Creates a description without subscriptions. */
-	public LogDescriptor(String role, String phase, @Nullable Long leader, BallotDescriptor promise,
-			BallotDescriptor acceptedRound, long compactedIndex, long decidedIndex, long acceptedIndex, int pending,
-			boolean quorumConnected, boolean full, boolean begun, boolean stopped, @Nullable String goesOnIn,
-			@Nullable Long missingFrom, @Nullable Long writingMillis, @Nullable Long heldUpMillis,
-			@Nullable String failure, List<PeerDescriptor> peers) {
-		this(role, phase, leader, promise, acceptedRound, compactedIndex, decidedIndex, acceptedIndex, pending,
-				quorumConnected, full, begun, stopped, goesOnIn, missingFrom, writingMillis, heldUpMillis, failure,
-				peers, List.of());
-	}
-
 	static LogDescriptor of(ReplicatedLog<?> log, @Nullable HealthReason reason, Duration writing, Duration heldUp,
 			@Nullable Throwable failure, Map<NodeId, PeerConnection> connections, Duration tick) {
 		ReplicaStatus status = log.status();

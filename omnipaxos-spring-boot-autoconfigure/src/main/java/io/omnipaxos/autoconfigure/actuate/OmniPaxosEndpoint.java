@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.omnipaxos.spring.internal.tables.NodeTables;
@@ -30,7 +29,6 @@ import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
-import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.wire.ForeignText;
 
 /**
@@ -56,17 +54,7 @@ public class OmniPaxosEndpoint {
 	 * @param tickInterval time between two ticks of the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval) {
-		this(node, tickInterval, Stream::empty);
-	}
-
-	/**
-	 * Creates an endpoint.
-	 * @param node node to show
-	 * @param tickInterval time between two ticks of the node
-	 * @param states replicated states on the node
-	 */
-	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval, Supplier<Stream<Replicated<?>>> states) {
-		this(new Operations(node, states, null, new Backups(node, true), new NodeTables(), null), tickInterval, null);
+		this(new Operations(node, Stream::empty, null, new Backups(node, true), new NodeTables(), null), tickInterval, null);
 	}
 
 	OmniPaxosEndpoint(Operations operations, Duration tickInterval, @Nullable NodeHealth health) {
@@ -145,8 +133,8 @@ public class OmniPaxosEndpoint {
 	 * before it is stopped, or takes a backup. Several operations in one request are
 	 * refused.
 	 * @param context user of the request
-	 * @param configurationId see {@link #endConfiguration}
-	 * @param nodes see {@link #endConfiguration}
+	 * @param configurationId number of the next configuration, one above the current one, to end the configuration of all logs. They continue in the next one, which decides by majorities. A repeated call resumes where the last one stopped, and ends no other configuration
+	 * @param nodes pids of the nodes of that configuration, separated by commas
 	 * @param drain pid of a node that hands over the leadership of all logs
 	 * @param takeBack pid of a drained node that may lead again
 	 * @param add nodes to add, such as {@code "4"}, {@code "4,5"} or
@@ -169,33 +157,6 @@ public class OmniPaxosEndpoint {
 		return this.operations
 			.of(new ForCluster(configurationId, nodes, drain, takeBack, add, remove, alone, backup, acceptEmptyStart))
 			.run(nameOf(context));
-	}
-
-	/** Changes the cluster, and takes no backup. */
-	public WebEndpointResponse<?> change(SecurityContext context, @Nullable Integer configurationId,
-			@Nullable String nodes, @Nullable Long drain, @Nullable Long takeBack, @Nullable String add,
-			@Nullable String remove, @Nullable Boolean alone) {
-		return change(context, configurationId, nodes, drain, takeBack, add, remove, alone, null, null);
-	}
-
-	/** Changes the cluster without making this node its only one. */
-	public WebEndpointResponse<?> change(SecurityContext context, @Nullable Integer configurationId,
-			@Nullable String nodes, @Nullable Long drain, @Nullable Long takeBack, @Nullable String add,
-			@Nullable String remove) {
-		return change(context, configurationId, nodes, drain, takeBack, add, remove, null);
-	}
-
-	/**
-	 * Ends the configuration of all logs. They continue in the next one, which decides by
-	 * majorities. A repeated call resumes where the last one stopped, and ends no other
-	 * configuration.
-	 * @param configurationId number of the next configuration, one above the current one
-	 * @param nodes pids of its nodes, separated by commas
-	 * @return the settings to start all of these nodes with, or why the configuration is
-	 * not known to have ended
-	 */
-	public WebEndpointResponse<ConfigurationEnding> endConfiguration(int configurationId, String nodes) {
-		return this.operations.end(configurationId, nodes).run(nameOf(SecurityContext.NONE));
 	}
 
 	/**
@@ -227,12 +188,6 @@ public class OmniPaxosEndpoint {
 	 */
 	public record NodeDescriptor(String cluster, int configurationId, long pid, List<Long> nodes,
 			Map<String, LogDescriptor> logs, @Nullable String mayGoOnIn) implements OperationResponseBody {
-
-		/** Describes a node without an undecided end of its configuration. */
-		public NodeDescriptor(String cluster, int configurationId, long pid, List<Long> nodes,
-				Map<String, LogDescriptor> logs) {
-			this(cluster, configurationId, pid, nodes, logs, null);
-		}
 
 	}
 

@@ -66,23 +66,6 @@ public class OmniPaxosMetrics implements MeterBinder {
 	/** The logs and states that have their meters in each registry. */
 	private final Map<MeterRegistry, Set<Object>> bound = new ConcurrentHashMap<>();
 
-	/**
-	 * Creates meters.
-	 * @param node node to measure
-	 */
-	public OmniPaxosMetrics(OmniPaxosNode node) {
-		this(node, Stream::of);
-	}
-
-	/**
-	 * Creates meters.
-	 * @param node node to measure
-	 * @param states its replicated states, requested once there is a registry
-	 */
-	public OmniPaxosMetrics(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states) {
-		this(node, states, null);
-	}
-
 	OmniPaxosMetrics(OmniPaxosNode node, Supplier<Stream<Replicated<?>>> states, @Nullable NodeHealth health) {
 		this.node = node;
 		this.states = states;

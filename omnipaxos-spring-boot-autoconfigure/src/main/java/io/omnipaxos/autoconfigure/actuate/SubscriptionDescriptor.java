@@ -22,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 public record SubscriptionDescriptor(String name, String condition, long position, long behind, @Nullable String reason,
 		@Nullable Instant since, long lateMillis) {
 
-	/** Describes a subscription that is up to date. */
-	public SubscriptionDescriptor(String name, String condition, long position, long behind, @Nullable String reason,
-			@Nullable Instant since) {
-		this(name, condition, position, behind, reason, since, 0);
-	}
-
 	static SubscriptionDescriptor of(SubscriptionStatus status) {
 		return new SubscriptionDescriptor(status.name(), status.condition().name().toLowerCase(Locale.ROOT),
 				status.position(), status.behind(), status.reason(), status.since(), status.late().toMillis());

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.util.unit.DataSize;
@@ -56,7 +55,6 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 
 	private static final Duration LONGEST_TIME = Duration.ofHours(24);
 
-	@ConstructorBinding
 	public OmniPaxosTransportProperties {
 		checkSecret("secret", secret);
 		checkSecret("second-secret", secondSecret);
@@ -75,14 +73,6 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 		checkTime("close-timeout", closeTimeout, Duration.ZERO, "not be negative");
 		check(port == null || (port > 0 && port <= LAST_PORT), "port", String.valueOf(port),
 				"must be between 1 and " + LAST_PORT);
-	}
-
-	/** As it was before streams could have a separate port. */
-	public OmniPaxosTransportProperties(@Nullable String secret, @Nullable String secondSecret, Duration maxClockSkew,
-			Ssl ssl, String path, DataSize maxFrameSize, DataSize maxQueued, Duration connectTimeout,
-			Duration answerTimeout, Duration silenceTimeout, Reconnect reconnect, Duration closeTimeout) {
-		this(secret, secondSecret, maxClockSkew, ssl, path, maxFrameSize, maxQueued, connectTimeout, answerTimeout,
-				silenceTimeout, reconnect, closeTimeout, null);
 	}
 
 	private static void checkSecret(String property, @Nullable String secret) {
