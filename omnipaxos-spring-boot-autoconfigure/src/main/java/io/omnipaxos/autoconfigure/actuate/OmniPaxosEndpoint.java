@@ -4,10 +4,23 @@ import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
+import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
+import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.health.NodeHealth;
+import io.omnipaxos.node.internal.release.FormatLevel;
+import io.omnipaxos.node.internal.server.InstanceReport;
+import io.omnipaxos.node.internal.server.Participants;
+import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.tables.NodeTables;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -19,17 +32,6 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-
-import io.omnipaxos.autoconfigure.actuate.Operations.ForCluster;
-import io.omnipaxos.autoconfigure.actuate.Operations.ForLog;
-import io.omnipaxos.core.model.ClusterConfig;
-import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.node.internal.server.InstanceReport;
-import io.omnipaxos.node.internal.server.Participants;
-import io.omnipaxos.node.wire.ForeignText;
 
 /**
  * {@link Endpoint @Endpoint} to show what this node knows about its logs and its peers,
@@ -73,7 +75,14 @@ public class OmniPaxosEndpoint {
 		}
 		ClusterConfig open = this.node.mayGoOnIn();
 		return new NodeDescriptor(this.node.clusterName(), this.node.configuration().configurationId(),
-				this.node.config().server().pid().value(), nodes(), logs, (open != null) ? open.toString() : null);
+				this.node.config().server().pid().value(), nodes(), logs, (open != null) ? open.toString() : null, format());
+	}
+
+	private Format format() {
+		FormatLevel format = FormatLevel.of(this.node.logs());
+		OptionalInt level = format.stored();
+		return new Format(level.isPresent() ? level.getAsInt() : null, FormatLevels.NEWEST, format.allowsRollback(),
+				format.describe());
 	}
 
 	private List<Long> nodes() {
@@ -185,9 +194,22 @@ public class OmniPaxosEndpoint {
 	 * @param logs logs by name
 	 * @param mayGoOnIn next configuration if it is not known yet whether the current one
 	 * has ended, or {@code null}
+	 * @param format format level of the cluster
 	 */
 	public record NodeDescriptor(String cluster, int configurationId, long pid, List<Long> nodes,
-			Map<String, LogDescriptor> logs, @Nullable String mayGoOnIn) implements OperationResponseBody {
+			Map<String, LogDescriptor> logs, @Nullable String mayGoOnIn, Format format) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * Format level of a cluster.
+	 *
+	 * @param level the level, or {@code null} until this instance knows it
+	 * @param newestLevel newest level that this release knows
+	 * @param rollbackPossible whether the previous release can read the cluster's data
+	 * @param description the same in words
+	 */
+	public record Format(@Nullable Integer level, int newestLevel, boolean rollbackPossible, String description) {
 
 	}
 

@@ -2,7 +2,6 @@ package io.omnipaxos.autoconfigure.actuate;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.internal.ConditionalOnWebExposure;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.repair.SelfRepair;
@@ -40,18 +39,6 @@ public final class OmniPaxosEndpointAutoConfiguration {
 				new Operations(node, states::stream, guard.getIfAvailable(), Backups.asConfigured(node, environment),
 						tables.getIfAvailable(NodeTables::new), repair.getIfAvailable()),
 				properties.tickInterval(), watch.health());
-	}
-
-	@Bean
-	@ConditionalOnMissingBean(name = WebExtensionBackOff.OWN_EXTENSION)
-	@ConditionalOnWebExposure
-	OmniPaxosEndpointWebExtension omniPaxosEndpointWebExtension(OmniPaxosEndpoint endpoint, OmniPaxosNode node) {
-		return new OmniPaxosEndpointWebExtension(endpoint, node);
-	}
-
-	@Bean
-	static WebExtensionBackOff omniPaxosWebExtensionBackOff() {
-		return new WebExtensionBackOff();
 	}
 
 }

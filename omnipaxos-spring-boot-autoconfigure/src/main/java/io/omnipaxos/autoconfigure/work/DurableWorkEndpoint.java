@@ -26,9 +26,13 @@ import io.omnipaxos.work.WorkStatus;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection;
+import io.omnipaxos.work.internal.Inspection.Cause;
 import io.omnipaxos.work.internal.Inspection.Expectation;
+import io.omnipaxos.work.internal.Inspection.Listing;
 import io.omnipaxos.work.internal.Inspection.Selection;
+import io.omnipaxos.work.internal.MethodRow;
 import io.omnipaxos.work.internal.WorkDetails;
+import io.omnipaxos.work.internal.WorkRow;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,20 +57,22 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
-		DurableWorkEndpoint.One.class })
+		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class, DurableWorkEndpoint.Schedules.class, DurableWorkEndpoint.Methods.class, DurableWorkEndpoint.Changes.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
 
-	static final int SHOWN = 100;
+	private static final int SHOWN = 100;
 
-	static final int MAX_PAGE = 1000;
+	private static final int MAX_PAGE = 1000;
+
+	private static final int MAX_OFFSET = 10_000_000;
 
 	private static final Set<String> OF_ONE = Set.of("retry", "cancel", "answer", "send", "erase");
 
 	private static final Set<String> OF_METHOD = Set.of("pause", "resume", "run-now");
 
-	static final String OPERATIONS = "The operation must be 'retry', 'cancel', 'answer', 'send', 'erase', 'retry-all' or 'cancel-all'"
+	private static final String OPERATIONS = "The operation must be 'retry', 'cancel', 'answer', 'send', 'erase', 'retry-all' or 'cancel-all'"
 			+ " for workflows, and 'pause', 'resume' or 'run-now' for a method";
 
 	/** Keeps the digits of decimal numbers. */
@@ -87,64 +93,79 @@ public class DurableWorkEndpoint {
 
 	private final boolean showsValues;
 
-	/** Creates an endpoint for the durable methods of an application. */
-	public DurableWorkEndpoint(DurableMethods methods) {
-		this(methods, false);
-	}
-
 	DurableWorkEndpoint(DurableMethods methods, boolean showsValues) {
 		this.methods = methods;
 		this.showsValues = showsValues;
 	}
 
 	/**
-	 * Returns how many workflows there are, and a hundred of those in each state.
-	 * @param id id of the only one to return, or {@code null}
-	 */
-	public @Nullable WebEndpointResponse<? extends OperationResponseBody> works(@Nullable String id) {
-		return answerWith((work) -> new Works(await(work.count()),
-				(id != null) ? byState(await(work.status(id)).stream().toList()) : overview(work)));
-	}
-
-	/**
-	 * Returns one workflow with its steps, a page of those that a filter selects, or a
-	 * hundred in each state.
+	 * Returns one workflow with its steps, a page of those that a filter selects, a hundred
+	 * in each state, or another view.
 	 * @param id id of the only one to return
 	 * @param prefix beginning of the ids
 	 * @param after last id of the previous page
 	 * @param limit size of the page, 100 by default
+	 * @param view {@code "causes"} for the failures by their causes, {@code "schedules"},
+	 * {@code "methods"}, {@code "changes"} for the progress of operations on many
+	 * workflows, or {@code "latest"} for the workflows in the order of their starts, the
+	 * latest first
+	 * @param cause key of one of those causes, which implies the view {@code "latest"}
+	 * @param offset how many workflows of that view to skip
 	 */
 	@ReadOperation
 	public @Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id,
-			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step,
-			@Nullable String after, @Nullable Integer limit) {
-		return find(id, new Selection(Objects.toString(state, null), method, prefix, step, null), after, limit);
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String after, @Nullable String limit, @Nullable String view, @Nullable String cause,
+			@Nullable String offset) {
+		try {
+			Selection selection = WorkParameters.selection(state, method, prefix, step, cause);
+			if (id != null) {
+				return answerWith((work) -> one(work, id));
+			}
+			Integer size = WorkParameters.number("limit", limit, 1, MAX_PAGE);
+			int most = Objects.requireNonNullElse(size, SHOWN);
+			if (view != null || cause != null) {
+				int skipped = Objects.requireNonNullElse(WorkParameters.number("offset", offset, 0, MAX_OFFSET), 0);
+				return view(Objects.requireNonNullElse(view, "latest"), selection, after, skipped, most);
+			}
+			if (selection.equals(Selection.ALL) && after == null && size == null) {
+				return answerWith((work) -> new Works(await(work.count()), overview(work)));
+			}
+			return answerWith((work) -> page(work, selection, after, most));
+		}
+		catch (WorkParameters.Invalid ex) {
+			return invalid(String.valueOf(ex.getMessage()));
+		}
 	}
 
-	@Nullable WebEndpointResponse<? extends OperationResponseBody> find(@Nullable String id, Selection selection,
-			@Nullable String after, @Nullable Integer limit) {
-		if (id != null) {
-			return answerWith((work) -> one(work, id));
-		}
-		if (selection.equals(Selection.ALL) && after == null && limit == null) {
-			return works(null);
-		}
-		int most = Objects.requireNonNullElse(limit, SHOWN);
-		if (most < 1 || most > MAX_PAGE) {
-			return invalid("The 'limit' must be 1 to %s".formatted(MAX_PAGE));
-		}
-		return answerWith((work) -> {
-			List<WorkStatus> found = await(work.list(filter(selection), after, most + 1));
-			return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
-					(found.size() > most) ? found.get(most - 1).id() : null);
-		});
+	private @Nullable WebEndpointResponse<? extends OperationResponseBody> view(String view, Selection selection,
+			@Nullable String after, int skipped, int most) {
+		return switch (view) {
+			case "causes" -> !selection.equals(Selection.ALL) ? invalid("The view 'causes' takes no filter")
+					: answerWith((work) -> new Causes(await(work.count()), await(inspection(work).causes(most)),
+							await(inspection(work).ends())));
+			case "latest" -> (after != null) ? invalid("The view 'latest' takes an 'offset', and no 'after'")
+					: answerWith((work) -> new Latest(await(inspection(work).latest(selection, skipped, most))));
+			case "schedules" -> answerWith((work) -> new Schedules(await(inspection(work).schedules())));
+			case "methods" -> answerWith((work) -> new Methods(await(inspection(work).methods()).stream()
+				.filter((row) -> selection.method() == null || row.method().equals(selection.method()))
+				.toList()));
+			case "changes" -> answerWith((work) -> new Changes(await(inspection(work).changes())));
+			default -> invalid("The 'view' must be 'causes', 'changes', 'methods', 'schedules' or 'latest'");
+		};
+	}
+
+	private static Page page(DurableWork work, Selection selection, @Nullable String after, int most) {
+		List<WorkStatus> found = await(work.list(filter(selection), after, most + 1));
+		return new Page(await(work.count()), byState(found.subList(0, Math.min(most, found.size()))),
+				(found.size() > most) ? found.get(most - 1).id() : null);
 	}
 
 	static Inspection inspection(DurableWork work) {
 		return ((Inspection.Source) work).inspection();
 	}
 
-	@Nullable WebEndpointResponse<? extends OperationResponseBody> answerWith(
+	private @Nullable WebEndpointResponse<? extends OperationResponseBody> answerWith(
 			Function<DurableWork, OperationResponseBody> query) {
 		DurableWork work = this.methods.work();
 		if (work == null) {
@@ -187,17 +208,6 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Changes a workflow.
-	 * @param operation {@code retry}, {@code cancel}, {@code answer} or {@code send}
-	 * @param name name of the answer or message
-	 * @param value the answer or message
-	 */
-	public @Nullable WebEndpointResponse<OperationAnswer> operate(String id, String operation, @Nullable String name,
-			@Nullable Object value) {
-		return write(operation, (work) -> operate(work, id, operation, name, value, null));
-	}
-
-	/**
 	 * Changes a workflow, or those that a filter selects.
 	 * @param operation {@code retry}, {@code cancel}, {@code answer}, {@code send},
 	 * {@code erase}, {@code retry-all} or {@code cancel-all}; or {@code pause},
@@ -206,14 +216,25 @@ public class DurableWorkEndpoint {
 	 * @param value the answer or message: a string, a number or a boolean
 	 * @param json the answer or message as the text of its JSON, instead of the value
 	 * @param messageId lets a message be sent again without being stored twice
+	 * @param cause selects the workflows that fail with the cause of this key
 	 */
 	@WriteOperation
-	public @Nullable WebEndpointResponse<OperationAnswer> change(String operation, @Nullable String id,
+	public @Nullable WebEndpointResponse<OperationAnswer> change(@Nullable String operation, @Nullable String id,
 			@Nullable String name, @Nullable Object value, @Nullable String json, @Nullable String messageId,
-			@Nullable State state, @Nullable String method, @Nullable String prefix, @Nullable String step) {
+			@Nullable String state, @Nullable String method, @Nullable String prefix, @Nullable String step,
+			@Nullable String cause) {
+		if (operation == null) {
+			return invalid(OPERATIONS);
+		}
+		Selection selection;
+		try {
+			selection = WorkParameters.selection(state, method, prefix, step, cause);
+		}
+		catch (WorkParameters.Invalid ex) {
+			return invalid(String.valueOf(ex.getMessage()));
+		}
 		if (id == null) {
-			return changeAll(operation,
-					WorkParameters.selection(Objects.toString(state, null), method, prefix, step, null));
+			return changeAll(operation, selection);
 		}
 		if (OF_METHOD.contains(operation)) {
 			return needsMethod(operation);
@@ -228,7 +249,7 @@ public class DurableWorkEndpoint {
 	/**
 	 * Actuator drops a misspelt field, so no workflows are cancelled without a filter.
 	 */
-	@Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
+	private @Nullable WebEndpointResponse<OperationAnswer> changeAll(String operation, Selection selection) {
 		return switch (operation) {
 			case "retry-all" -> write(operation, (work) -> outcome(inspection(work)::changes, selection,
 					inspection(work).retry(selection), "Workflows that continue: "));
@@ -352,7 +373,7 @@ public class DurableWorkEndpoint {
 		return done(done);
 	}
 
-	static WebEndpointResponse<OperationAnswer> invalid(String reason) {
+	private static WebEndpointResponse<OperationAnswer> invalid(String reason) {
 		return new WebEndpointResponse<>(new OperationAnswer(null, reason), WebEndpointResponse.STATUS_BAD_REQUEST);
 	}
 
@@ -385,7 +406,7 @@ public class DurableWorkEndpoint {
 	 * @param count how many workflows are in each state
 	 * @param works some of them
 	 */
-	public record Works(Map<State, Integer> count,
+	record Works(Map<State, Integer> count,
 			Map<State, List<WorkStatus>> works) implements OperationResponseBody {
 	}
 
@@ -401,6 +422,32 @@ public class DurableWorkEndpoint {
 	/** A workflow with its steps. */
 	record One(Map<State, Integer> count, Map<State, List<WorkStatus>> works, List<StepStatus> steps,
 			@Nullable WorkDetails details) implements OperationResponseBody {
+	}
+
+	/** The present failures, by their causes, and how the other workflows have ended. */
+	record Causes(Map<State, Integer> count, List<Cause> causes,
+			Map<String, Inspection.Ends> ended) implements OperationResponseBody {
+	}
+
+	/** A page of the selected workflows, and the number of all. */
+	record Latest(int total, List<WorkRow> works) implements OperationResponseBody {
+
+		Latest(Listing listing) {
+			this(listing.total(), listing.rows());
+		}
+
+	}
+
+	/** The durable methods with their queues. */
+	record Methods(List<MethodRow> methods) implements OperationResponseBody {
+	}
+
+	/** The latest operations on many workflows. */
+	record Changes(List<ChangeRow> changes) implements OperationResponseBody {
+	}
+
+	/** The methods with a schedule. */
+	record Schedules(List<Inspection.ScheduleRow> schedules) implements OperationResponseBody {
 	}
 
 }

@@ -2,7 +2,6 @@ package io.omnipaxos.autoconfigure.work;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
-import io.omnipaxos.autoconfigure.internal.ConditionalOnWebExposure;
 import io.omnipaxos.spring.work.DurableMethods;
 import io.omnipaxos.work.WorkRunner;
 
@@ -41,14 +40,6 @@ public final class OmniPaxosWorkActuatorAutoConfiguration {
 		DurableWorkEndpoint omniPaxosWorkEndpoint(DurableMethods methods,
 				ObjectProvider<OmniPaxosConsoleProperties> console) {
 			return new DurableWorkEndpoint(methods, console.stream().anyMatch(OmniPaxosConsoleProperties::showEntries));
-		}
-
-		@Bean
-		@ConditionalOnBean(DurableWorkEndpoint.class)
-		@ConditionalOnMissingBean
-		@ConditionalOnWebExposure
-		DurableWorkEndpointWebExtension omniPaxosWorkEndpointWebExtension(DurableWorkEndpoint endpoint) {
-			return new DurableWorkEndpointWebExtension(endpoint);
 		}
 
 		@Configuration(proxyBeanMethods = false)

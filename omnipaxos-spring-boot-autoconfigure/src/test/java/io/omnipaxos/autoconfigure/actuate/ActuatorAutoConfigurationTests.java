@@ -33,9 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
-import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.AutoConfigureAfter;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -82,17 +80,6 @@ class ActuatorAutoConfigurationTests {
 		this.alone.run((context) -> assertThat(context).hasSingleBean(OmniPaxosEndpoint.class));
 		this.alone.withPropertyValues("management.endpoints.web.exposure.include=health")
 			.run((context) -> assertThat(context).doesNotHaveBean(OmniPaxosEndpoint.class));
-	}
-
-	@Test
-	void anExtensionOfTheApplicationReplacesOurs() {
-		this.alone.run((context) -> assertThat(context).hasBean("omniPaxosEndpointWebExtension"));
-		for (ApplicationContextRunner extended : List.of(this.alone.withBean(WithRegion.class),
-				this.alone.withBean("omniPaxosEndpointWebExtension", WithRegion.class),
-				this.alone.withConfiguration(AutoConfigurations.of(WithRegion.class)))) {
-			extended.run((context) -> assertThat(context).hasSingleBean(WithRegion.class)
-				.doesNotHaveBean(OmniPaxosEndpointWebExtension.class));
-		}
 	}
 
 	@Test
@@ -383,12 +370,6 @@ class ActuatorAutoConfigurationTests {
 		static EntryType<String> words() {
 			return EntryType.of(String.class).named("words");
 		}
-
-	}
-
-	@AutoConfigureAfter(OmniPaxosEndpointAutoConfiguration.class)
-	@EndpointWebExtension(endpoint = OmniPaxosEndpoint.class)
-	static class WithRegion {
 
 	}
 

@@ -1,7 +1,7 @@
 package io.omnipaxos.autoconfigure.actuate;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpointWebExtension.Format;
+import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint.Format;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class PlainLogNoticesTests {
 	void theEndpointSaysThatExpiryAllowsARollback() {
 		this.runner.withPropertyValues("omnipaxos.retain.visit=10", "omnipaxos.cluster.format-level=8")
 			.run((context) -> {
-				Format format = context.getBean(OmniPaxosEndpointWebExtension.class).omniPaxos().format();
+				Format format = context.getBean(OmniPaxosEndpoint.class).omniPaxos().format();
 				assertThat(format.rollbackPossible()).isTrue();
 			});
 	}

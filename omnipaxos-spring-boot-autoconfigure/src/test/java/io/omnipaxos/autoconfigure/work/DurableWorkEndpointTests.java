@@ -339,17 +339,17 @@ class DurableWorkEndpointTests {
 	}
 
 	@Test
-	void jmxTakesTheReleasedParameters() throws Exception {
+	void jmxHasTheOperationsOfHttp() throws Exception {
 		start("jmx", "book");
 		awaitStatus("jmx", "WAITING", "waits for an answer");
 
-		assertThat(overJmx("Omnipaxoswork", "find", null, "WAITING", null, "jm", null, null, 1)).contains("id=jmx");
+		assertThat(overJmx("Omnipaxoswork", "find", null, "WAITING", null, "jm", null, null, "1", null, null, null)).contains("id=jmx");
 		assertThat(overJmx("Omnipaxoswork", "change", "answer", "jmx", "approval", true, null, null, null, null, null,
-				null))
+				null, null))
 			.contains("The workflow has the answer");
 		assertThat(signatures("Omnipaxoswork")).containsExactlyInAnyOrder(
-				"find[id, state, method, prefix, step, after, limit]",
-				"change[operation, id, name, value, json, messageId, state, method, prefix, step]");
+				"find[id, state, method, prefix, step, after, limit, view, cause, offset]",
+				"change[operation, id, name, value, json, messageId, state, method, prefix, step, cause]");
 		assertThat(signatures("Omnipaxos")).containsExactlyInAnyOrder("omniPaxos[]", "log[name]", "withdrawEnd[]",
 				"operate[context, name, operation, node, index, listener]",
 				"change[context, configurationId, nodes, drain, takeBack, add, remove, alone, backup,"

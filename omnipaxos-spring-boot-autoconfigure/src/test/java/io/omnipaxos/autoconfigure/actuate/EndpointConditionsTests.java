@@ -16,25 +16,16 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class WebExtensionsTests {
+class EndpointConditionsTests {
 
 	private final ApplicationContextRunner shop = new ApplicationContextRunner().withUserConfiguration(Shop.class)
 		.withPropertyValues("omnipaxos.server.pid=1", "omnipaxos.cluster.nodes=1", Timings.ELECTION_PROPERTY);
 
 	@Test
-	void endpointsThatAreExposedOverHttpHaveThem() {
-		this.shop.withPropertyValues("management.endpoints.web.exposure.include=*")
-			.run((context) -> assertThat(context).hasBean("omniPaxosEndpointWebExtension")
-				.hasBean("omniPaxosWorkEndpointWebExtension"));
-	}
-
-	@Test
-	void endpointsThatAreOnlyExposedOverJmxHaveNone() {
+	void endpointsThatAreOnlyExposedOverJmxExist() {
 		this.shop.withPropertyValues("spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=*")
 			.run((context) -> assertThat(context).hasBean("omniPaxosEndpoint")
-				.hasBean("omniPaxosWorkEndpoint")
-				.doesNotHaveBean("omniPaxosEndpointWebExtension")
-				.doesNotHaveBean("omniPaxosWorkEndpointWebExtension"));
+				.hasBean("omniPaxosWorkEndpoint"));
 	}
 
 	@Test
