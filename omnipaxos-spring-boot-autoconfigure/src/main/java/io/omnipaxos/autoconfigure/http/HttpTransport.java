@@ -1,14 +1,13 @@
 package io.omnipaxos.autoconfigure.http;
 
-import java.net.URI;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.Discovery;
 import io.omnipaxos.http.NodeAddresses;
 import io.omnipaxos.http.PeerStreamServlet;
 import io.omnipaxos.http.PeerStreams;
+import io.omnipaxos.http.StreamSecurity;
+import io.omnipaxos.http.StreamSettings;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.TransportDecorator;
 import io.omnipaxos.node.TransportHandler;
@@ -39,22 +38,11 @@ public final class HttpTransport extends TransportDecorator {
 	 * Creates a transport, which has to be started.
 	 * @param settings settings
 	 * @param security how the nodes authenticate each other
-	 * @param peers address of the web server of each peer, to which the path of the
-	 * streams is added
-	 */
-	public HttpTransport(HttpTransportSettings settings, HttpTransportSecurity security, Map<NodeId, URI> peers) {
-		this(settings, security, new NodeAddresses(peers, null));
-	}
-
-	/**
-	 * Creates a transport, which has to be started.
-	 * @param settings settings
-	 * @param security how the nodes authenticate each other
 	 * @param addresses address of the web server of each node, to which the path of the
 	 * streams is added. If this node is included, it can tell others its address
 	 */
-	public HttpTransport(HttpTransportSettings settings, HttpTransportSecurity security, NodeAddresses addresses) {
-		this(new PeerStreams(settings.ofStreams(), security.ofStreams(), addresses));
+	public HttpTransport(StreamSettings settings, StreamSecurity security, NodeAddresses addresses) {
+		this(new PeerStreams(settings, security, addresses));
 	}
 
 	private HttpTransport(PeerStreams streams) {
@@ -69,12 +57,12 @@ public final class HttpTransport extends TransportDecorator {
 	 * @param ssl configuration for connections to the peers
 	 */
 	public synchronized void renew(SslBundle ssl) {
-		this.streams.renew(HttpTransportSecurity.tls(ssl));
+		this.streams.renew(TransportSecurityFactory.tls(ssl));
 	}
 
 	/**
 	 * Returns the receiver, which has to be registered at
-	 * {@link HttpTransportSettings#path()} with support for asynchronous requests.
+	 * {@link StreamSettings#path()} with support for asynchronous requests.
 	 */
 	public HttpServlet servlet() {
 		return this.servlet;

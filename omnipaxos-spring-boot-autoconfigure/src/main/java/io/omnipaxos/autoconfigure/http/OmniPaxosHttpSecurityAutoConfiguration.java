@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.http;
 
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.http.Loopback;
+import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.node.OmniPaxosConfig;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -42,7 +43,7 @@ public final class OmniPaxosHttpSecurityAutoConfiguration {
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	@ConditionalOnMissingBean(name = FILTER_CHAIN)
 	SecurityFilterChain omniPaxosStreamFilterChain(HttpSecurity http, OmniPaxosConfig config,
-			OmniPaxosProperties properties, OmniPaxosTransportProperties transport, HttpTransportSecurity security) {
+			OmniPaxosProperties properties, OmniPaxosTransportProperties transport, StreamSecurity security) {
 		boolean onlyThisMachine = security
 			.takesOnlyFromThisMachine(StreamsOfProperties.peers(config, properties).values());
 		RequestMatcher streams = PathPatternRequestMatcher.withDefaults().matcher(transport.path());

@@ -10,6 +10,7 @@ import io.omnipaxos.autoconfigure.internal.NodeEnd;
 import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
 import io.omnipaxos.http.PeerStreamServer;
 import io.omnipaxos.http.PeerStreamValve;
+import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
 import jakarta.servlet.http.HttpServlet;
@@ -58,10 +59,10 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 	private static final String GRACEFUL_SHUTDOWN = "webServerGracefulShutdown";
 
 	@Bean
-	@ConditionalOnMissingBean(value = { HttpTransportSecurity.class, Transport.class }, ignored = HttpTransport.class)
-	HttpTransportSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
+	@ConditionalOnMissingBean(value = { StreamSecurity.class, Transport.class }, ignored = HttpTransport.class)
+	StreamSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
 			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles, Environment environment) {
-		HttpTransportSecurity security = new TransportSecurityFactory(transport, bundles.getIfAvailable())
+		StreamSecurity security = new TransportSecurityFactory(transport, bundles.getIfAvailable())
 			.create(StreamsOfProperties.peers(config, properties));
 		if (transport.port() == null) {
 			TransportSecurityFactory.warnIfNotAsked(security, environment);
@@ -72,7 +73,7 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(Transport.class)
 	HttpTransport omniPaxosTransport(OmniPaxosConfig config, OmniPaxosProperties properties,
-			OmniPaxosTransportProperties transport, HttpTransportSecurity security, ObjectProvider<SslBundles> bundles,
+			OmniPaxosTransportProperties transport, StreamSecurity security, ObjectProvider<SslBundles> bundles,
 			BeanFactory beans) {
 		StreamsOfProperties streams = new StreamsOfProperties(config, properties, transport);
 		HttpTransport created = new HttpTransport(streams.settings(), security, streams.addresses());

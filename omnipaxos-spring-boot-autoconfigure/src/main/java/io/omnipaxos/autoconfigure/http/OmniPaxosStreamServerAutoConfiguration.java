@@ -5,6 +5,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.http.PeerStreamServer;
 import io.omnipaxos.http.PeerStreams;
+import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
 
@@ -34,7 +35,7 @@ public final class OmniPaxosStreamServerAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	HttpTransportSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
+	StreamSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
 			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles) {
 		return new TransportSecurityFactory(transport, bundles.getIfAvailable())
 			.create(StreamsOfProperties.peers(config, properties));
@@ -42,16 +43,16 @@ public final class OmniPaxosStreamServerAutoConfiguration {
 
 	@Bean
 	PeerStreams omniPaxosTransport(OmniPaxosConfig config, OmniPaxosProperties properties,
-			OmniPaxosTransportProperties transport, HttpTransportSecurity security,
+			OmniPaxosTransportProperties transport, StreamSecurity security,
 			ObjectProvider<SslBundles> bundles) {
 		StreamsOfProperties streams = new StreamsOfProperties(config, properties, transport);
-		PeerStreams created = new PeerStreams(streams.settings().ofStreams(), security.ofStreams(),
+		PeerStreams created = new PeerStreams(streams.settings(), security,
 				streams.addresses());
 		TransportSecurityFactory.warnIfOpen(security, streams.peers(), transport.path(), false);
 		String bundle = transport.ssl().bundle();
 		if (bundle != null) {
 			bundles.ifAvailable((all) -> all.addBundleUpdateHandler(bundle,
-					(renewed) -> created.renew(HttpTransportSecurity.tls(renewed))));
+					(renewed) -> created.renew(TransportSecurityFactory.tls(renewed))));
 		}
 		return created;
 	}

@@ -10,6 +10,7 @@ import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.NodeAddresses;
+import io.omnipaxos.http.StreamSettings;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.wire.FrameCodec;
 
@@ -37,12 +38,12 @@ record StreamsOfProperties(OmniPaxosConfig config, OmniPaxosProperties propertie
 		}
 	}
 
-	HttpTransportSettings settings() {
+	StreamSettings settings() {
 		ServerConfig server = this.config.server();
 		Duration heartbeats = this.properties.tickInterval().multipliedBy(4L * server.electionTickTimeout());
 		Duration silence = (heartbeats.compareTo(this.transport.silenceTimeout()) > 0) ? heartbeats
 				: this.transport.silenceTimeout();
-		return new HttpTransportSettings(this.transport.path(), (int) this.transport.maxFrameSize().toBytes(),
+		return new StreamSettings(this.transport.path(), (int) this.transport.maxFrameSize().toBytes(),
 				this.transport.connectTimeout(), this.transport.answerTimeout(), silence,
 				this.transport.reconnect().minBackoff(), this.transport.reconnect().maxBackoff(),
 				this.transport.closeTimeout(), server.bufferSize(), this.transport.maxQueued().toBytes());

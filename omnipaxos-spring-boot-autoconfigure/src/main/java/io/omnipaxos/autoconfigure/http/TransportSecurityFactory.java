@@ -3,8 +3,12 @@ package io.omnipaxos.autoconfigure.http;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLParameters;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.http.PeerTls;
+import io.omnipaxos.http.StreamSecurity;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.core.env.Environment;
 
 /**
@@ -33,15 +38,28 @@ final class TransportSecurityFactory {
 		this.bundles = bundles;
 	}
 
-	HttpTransportSecurity create(Map<NodeId, URI> peers) {
+	StreamSecurity create(Map<NodeId, URI> peers) {
 		String name = this.properties.ssl().bundle();
 		SslBundle bundle = (name != null) ? bundle(name) : null;
-		HttpTransportSecurity security = new HttpTransportSecurity(this.properties.secrets(),
-				this.properties.maxClockSkew(), bundle, this.properties.ssl().peerNames());
+		StreamSecurity security = new StreamSecurity(this.properties.secrets(),
+				this.properties.maxClockSkew(), (bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames());
 		if (name != null) {
 			check(security, name, peers);
 		}
 		return security;
+	}
+
+	static PeerTls tls(SslBundle ssl) {
+		SslManagerBundle managers = ssl.getManagers();
+		KeyManager[] keys = (ssl.getStores().getKeyStore() != null) ? managers.getKeyManagers() : new KeyManager[0];
+		SSLParameters parameters = new SSLParameters();
+		if (ssl.getOptions().getCiphers() != null) {
+			parameters.setCipherSuites(ssl.getOptions().getCiphers());
+		}
+		if (ssl.getOptions().getEnabledProtocols() != null) {
+			parameters.setProtocols(ssl.getOptions().getEnabledProtocols());
+		}
+		return new PeerTls(List.of(keys), List.of(managers.getTrustManagers()), ssl.getProtocol(), parameters);
 	}
 
 	private SslBundle bundle(String name) {
@@ -55,7 +73,7 @@ final class TransportSecurityFactory {
 		return this.bundles.getBundle(name);
 	}
 
-	private void check(HttpTransportSecurity security, String bundle, Map<NodeId, URI> peers) {
+	private void check(StreamSecurity security, String bundle, Map<NodeId, URI> peers) {
 		peers.forEach((peer, address) -> {
 			if (!"https".equals(address.getScheme())) {
 				throw new InvalidConfigurationPropertyValueException("omnipaxos.peers." + peer.value(), address,
@@ -73,7 +91,7 @@ final class TransportSecurityFactory {
 	 * Warns if peers have to show a certificate, but the application's web server does
 	 * not ask for one.
 	 */
-	static void warnIfNotAsked(HttpTransportSecurity security, Environment environment) {
+	static void warnIfNotAsked(StreamSecurity security, Environment environment) {
 		String clientAuth = environment.getProperty("server.ssl.client-auth", "none");
 		if (security.requiresCertificates() && clientAuth.equalsIgnoreCase("none")) {
 			logger.warn("This node accepts streams only from peers that show a certificate, but its web server"
@@ -87,7 +105,7 @@ final class TransportSecurityFactory {
 	 * authentication.
 	 * @param guarded whether the application uses Spring Security
 	 */
-	static void warnIfOpen(HttpTransportSecurity security, Map<NodeId, URI> peers, String path, boolean guarded) {
+	static void warnIfOpen(StreamSecurity security, Map<NodeId, URI> peers, String path, boolean guarded) {
 		if (security.isLocked() || security.takesOnlyFromThisMachine(peers.values())) {
 			return;
 		}

@@ -6,6 +6,9 @@ import java.util.Map;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.http.NodeAddresses;
+import io.omnipaxos.http.StreamSecurity;
+import io.omnipaxos.http.StreamSettings;
 import io.omnipaxos.node.LocalNetwork;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
@@ -31,7 +34,7 @@ class OwnTransportTests {
 		Transport own = new LocalNetwork().transport();
 		this.contextRunner.withBean(Transport.class, () -> own)
 			.run((context) -> assertThat(context).hasNotFailed()
-				.doesNotHaveBean(HttpTransportSecurity.class)
+				.doesNotHaveBean(StreamSecurity.class)
 				.getBean(OmniPaxosNode.class)
 				.returns(own, OmniPaxosNode::transport));
 	}
@@ -50,12 +53,12 @@ class OwnTransportTests {
 	static class OwnHttp {
 
 		@Bean
-		HttpTransport ownTransport(HttpTransportSecurity security) {
+		HttpTransport ownTransport(StreamSecurity security) {
 			URI nowhere = URI.create("http://127.0.0.1:1");
 			Duration second = Duration.ofSeconds(1);
-			return new HttpTransport(new HttpTransportSettings("/omnipaxos/stream", 1 << 20, second, second, second,
+			return new HttpTransport(new StreamSettings("/omnipaxos/stream", 1 << 20, second, second, second,
 					second, second, second, 100, 1 << 20), security,
-					Map.of(new NodeId(2), nowhere, new NodeId(3), nowhere));
+					new NodeAddresses(Map.of(new NodeId(2), nowhere, new NodeId(3), nowhere), null));
 		}
 
 	}
