@@ -61,8 +61,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnNamedNode
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosListenerProperties.class,
-		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class,
-		RetainProperties.class, SnapshotProperties.class })
+		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class })
 public final class OmniPaxosAutoConfiguration {
 
 	/**
@@ -140,7 +139,7 @@ public final class OmniPaxosAutoConfiguration {
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
 			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
-			RetainProperties retain, SnapshotProperties snapshots, ObjectProvider<DeclaredRetentions> declared,
+			ObjectProvider<DeclaredRetentions> declared,
 			ClusterMode mode, ClusterFormation formation, Environment environment) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
@@ -157,8 +156,11 @@ public final class OmniPaxosAutoConfiguration {
 		NodeLogs named = new NodeLogs(types);
 		named.begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
 		types.forEach(builder::log);
-		retain.applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(), environment);
-		snapshots.applyTo(builder, properties.storage());
+		new Retentions(properties.retain()).applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(), environment);
+		Optional.ofNullable(properties.storage().snapshotEvery()).ifPresent(builder::snapshotEvery);
+		if (properties.storage().snapshotBySize()) {
+			builder.snapshotBySize();
+		}
 		listeners.orderedStream().forEach(builder::listener);
 		formation.customize(builder);
 		OmniPaxosNode node = builder.build();

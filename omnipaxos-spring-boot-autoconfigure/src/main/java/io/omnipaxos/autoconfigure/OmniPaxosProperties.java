@@ -42,6 +42,9 @@ import org.springframework.util.unit.DataSize;
  * @param shutdown How the node stops.
  * @param peerAddress Address pattern for peers that omnipaxos.peers does not list. {pid}
  * is replaced by the node's ID.
+ * @param retain Least number of its last entries that a log keeps, by the name of the
+ * log. Older entries become a snapshot, or are deleted if the log has no snapshotter.
+ * Zero means no retention.
  * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos")
@@ -50,7 +53,7 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 		@DefaultValue("500ms") Duration electionTimeout, @DefaultValue("1s") Duration resendTimeout,
 		@DefaultValue("10ms") Duration flushTimeout, @DefaultValue("1") int batchSize,
 		@DefaultValue("100000") int bufferSize, @DefaultValue Limits limits, @DefaultValue Storage storage,
-		@DefaultValue Shutdown shutdown, @Nullable String peerAddress) {
+		@DefaultValue Shutdown shutdown, @Nullable String peerAddress, @DefaultValue Map<String, Long> retain) {
 
 	static final Duration LONGEST_TIME = Duration.ofHours(1);
 
@@ -121,11 +124,18 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * host name, service:shop for a registry of Spring Cloud, a list of addresses such as
 	 * kv-1:8080,kv-2:8080, or directory for those on one machine. By default, directory,
 	 * except in containers.
+	 * @param founders Number of instances that start a new cluster together. By default, the
+	 * number of voters. Set it to the number of replicas.
+	 * @param voters Number of instances that vote. Three voters tolerate one failure, and
+	 * five tolerate two.
+	 * @param replaceAfter How long a voter may be away before another instance votes instead.
+	 * @param machine Machine or zone of this instance. The votes are spread over as many as
+	 * possible. By default, each instance counts as a separate machine.
 	 */
 	public record Cluster(@DefaultValue("omnipaxos") String name, @DefaultValue("1") int configurationId,
 			@DefaultValue List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
 			@DefaultValue Map<String, Integer> begunIn, @DefaultValue("false") boolean join,
-			@Nullable String discovery) {
+			@Nullable String discovery, @Nullable Integer founders, @DefaultValue("3") int voters, @DefaultValue("10s") Duration replaceAfter, @Nullable String machine) {
 
 		public Cluster {
 			// An empty element between or after commas is bound as null.
@@ -139,9 +149,18 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 			discovery = (discovery != null) ? discovery.strip() : null;
 			begunIn = Map.copyOf(begunIn);
 			begunIn.forEach((log, id) -> check(id > 0, "cluster.begun-in." + log, id, "must be positive"));
+			check(founders == null || founders > 0, "cluster.founders", founders, "must be positive");
+			check(voters > 0, "cluster.voters", voters, "must be positive");
+			check(replaceAfter.compareTo(Duration.ofSeconds(1)) >= 0, "cluster.replace-after", replaceAfter,
+					"must be at least one second");
 			if (!nodes.isEmpty()) {
 				NodeConfigFactory.cluster(configurationId, nodes, flexibleQuorum);
 			}
+		}
+
+		/** Returns the number of instances that start a new cluster together. */
+		public int foundersOrVoters() {
+			return (this.founders != null) ? this.founders : this.voters;
 		}
 
 		/**
@@ -241,14 +260,27 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * @param givenUp IDs of old storages to ignore. A node refuses to start with an empty
 	 * storage while another configured storage holds its logs, unless the ID of that
 	 * storage is listed here.
+	 * @param snapshotBySize Whether a log that has a snapshotter takes a snapshot whenever
+	 * its new entries are as large as the previous one. A small snapshot waits for 10,000
+	 * entries, or for the number in snapshot-every.
+	 * @param repair Whether this node scrubs its storage, sets a damaged one aside, gets its
+	 * vote back, rebuilds tables that differ from the majority's, and hands over the lead if
+	 * its disk is slow.
+	 * @param scrubInterval Time between two scrubs, if repair is on. The first one follows
+	 * the start.
+	 * @param scrubRate Bytes that a scrub reads in a second at most.
 	 */
 	public record Storage(@Nullable Type type, @Nullable Long snapshotEvery, @DefaultValue Memory memory,
-			@DefaultValue List<String> givenUp) {
+			@DefaultValue List<String> givenUp, @DefaultValue("false") boolean snapshotBySize, @DefaultValue("false") boolean repair, @DefaultValue("1d") Duration scrubInterval, @DefaultValue("16MB") DataSize scrubRate) {
 
 		public Storage {
 			givenUp = List.copyOf(givenUp);
 			check(snapshotEvery == null || snapshotEvery > 0, "storage.snapshot-every", String.valueOf(snapshotEvery),
 					"must be at least 1");
+			check(scrubInterval.toSeconds() >= 1 && scrubInterval.toDays() <= 366, "storage.scrub-interval", scrubInterval,
+					"must be between a second and a year, with its unit, such as 6h");
+			check(scrubRate.toKilobytes() >= 64, "storage.scrub-rate", scrubRate,
+					"must be at least 64KB, with its unit, such as 16MB");
 		}
 
 		/** Kinds of storage. */

@@ -42,9 +42,9 @@ class RetainPropertiesTests {
 			this.environment.getPropertySources()
 				.addFirst(new SystemEnvironmentPropertySource("systemEnvironment", Map.of(otherKey, other)));
 		}
-		RetainProperties properties = Binder.get(this.environment).bindOrCreate("omnipaxos", RetainProperties.class);
+		Retentions retentions = new Retentions(Binder.get(this.environment).bindOrCreate("omnipaxos", OmniPaxosProperties.class).retain());
 
-		assertThat(properties.byLog(new NodeLogs(List.of(EntryType.ofBytes("keyValue"))), this.environment))
+		assertThat(retentions.byLog(new NodeLogs(List.of(EntryType.ofBytes("keyValue"))), this.environment))
 			.isEqualTo(Map.of("keyValue", applied));
 		assertThat(output.getAll().contains("Log keyValue has different retentions")).isEqualTo(warned);
 	}

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.http.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
@@ -35,12 +36,12 @@ final class NetworkFormation implements ClusterFormation {
 
 	private final Discovery discovery;
 
-	private final OmniPaxosNetworkProperties properties;
+	private final OmniPaxosProperties.Cluster properties;
 
 	private final Duration voteTimeout;
 
 	NetworkFormation(String clusterName, NodeId self, Supplier<HttpTransport> transport, Discovery discovery,
-			OmniPaxosNetworkProperties properties, Duration voteTimeout) {
+			OmniPaxosProperties.Cluster properties, Duration voteTimeout) {
 		this.clusterName = clusterName;
 		this.self = self;
 		this.transport = transport;

@@ -50,7 +50,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(HttpServlet.class)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClusterMode(ClusterMode.NETWORK)
-@EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosNetworkProperties.class })
+@EnableConfigurationProperties(OmniPaxosProperties.class)
 @Import(SpringCloudConfiguration.class)
 public final class OmniPaxosNetworkAutoConfiguration {
 
@@ -58,14 +58,14 @@ public final class OmniPaxosNetworkAutoConfiguration {
 	private static final long NUMBERS = 1L << 52;
 
 	@Bean
-	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties, OmniPaxosNetworkProperties network,
+	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties,
 			ObjectProvider<HttpTransport> transport, Discovery discovery, Environment environment,
 			ListableBeanFactory beans) {
 		checkSettings(environment);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();
 		NodeId drawn = new NodeId(1 + new SecureRandom().nextLong(NUMBERS));
 		NodeId self = new InstanceDisk(environment).nodeId(properties.storage().type(), name, drawn);
-		return new NetworkFormation(name, self, transport::getObject, discovery, network,
+		return new NetworkFormation(name, self, transport::getObject, discovery, properties.cluster(),
 				properties.shutdown().voteTimeout());
 	}
 
@@ -96,10 +96,10 @@ public final class OmniPaxosNetworkAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Discovery omniPaxosDiscovery(OmniPaxosProperties properties, OmniPaxosNetworkProperties network,
+	Discovery omniPaxosDiscovery(OmniPaxosProperties properties,
 			Environment environment) {
 		return NamedInstances.of(String.valueOf(properties.cluster().discovery()),
-				StreamPlace.withKnownPort(environment), network.foundersOrVoters());
+				StreamPlace.withKnownPort(environment), properties.cluster().foundersOrVoters());
 	}
 
 	@Bean

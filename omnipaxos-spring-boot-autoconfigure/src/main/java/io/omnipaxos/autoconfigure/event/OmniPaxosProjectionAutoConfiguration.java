@@ -34,7 +34,7 @@ import org.springframework.context.annotation.Lazy;
  */
 @AutoConfiguration(after = { OmniPaxosAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class })
 @ConditionalOnBean(OmniPaxosNode.class)
-@EnableConfigurationProperties({ OmniPaxosProjectionProperties.class, ComparisonProperties.class })
+@EnableConfigurationProperties(OmniPaxosProjectionProperties.class)
 public final class OmniPaxosProjectionAutoConfiguration {
 
 	@Bean
@@ -45,7 +45,7 @@ public final class OmniPaxosProjectionAutoConfiguration {
 	}
 
 	@Bean
-	NodeTables omniPaxosTables(ComparisonProperties properties, ObjectProvider<ProgressWatch> watch) {
+	NodeTables omniPaxosTables(OmniPaxosProjectionProperties properties, ObjectProvider<ProgressWatch> watch) {
 		NodeTables tables = new NodeTables(properties.compareInterval());
 		watch.ifAvailable((found) -> found.health().includeDerived(tables::reason));
 		return tables;

@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.repair;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
@@ -40,7 +41,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = OmniPaxosAutoConfiguration.class)
 @ConditionalOnBean({ OmniPaxosNode.class, ProgressWatch.class })
-@EnableConfigurationProperties(RepairProperties.class)
+@EnableConfigurationProperties(OmniPaxosProperties.class)
 public final class OmniPaxosRepairAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(OmniPaxosRepairAutoConfiguration.class);
@@ -52,10 +53,10 @@ public final class OmniPaxosRepairAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	@Nullable SelfRepair omniPaxosRepair(OmniPaxosNode node, ClusterMode mode, RepairProperties properties,
+	@Nullable SelfRepair omniPaxosRepair(OmniPaxosNode node, ClusterMode mode, OmniPaxosProperties properties,
 			ObjectProvider<StorageFactory> storages, RepairedStorage found, ObjectProvider<NodeTables> tables,
 			Environment environment) {
-		if (!properties.repair() || (mode != ClusterMode.STATIC && mode != ClusterMode.NETWORK)) {
+		if (!properties.storage().repair() || (mode != ClusterMode.STATIC && mode != ClusterMode.NETWORK)) {
 			return null;
 		}
 		StorageFactory storage = storages.getIfUnique();
@@ -73,7 +74,7 @@ public final class OmniPaxosRepairAutoConfiguration {
 				.warn("This node reports a damaged storage, but can't set it aside. That needs fixed node IDs, logs in"
 						+ " files or in a file of H2, and '{}'", ProcessExit.PROPERTY);
 		}
-		Scrub scrub = new Scrub(node, properties.scrubInterval(), properties.scrubRate().toBytes(),
+		Scrub scrub = new Scrub(node, properties.storage().scrubInterval(), properties.storage().scrubRate().toBytes(),
 				(host.tables() != null) ? host.tables() : Scrub.Neighbours.NONE);
 		return new SelfRepair(node, storage, scrub, files, host);
 	}

@@ -45,7 +45,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = { OmniPaxosAutoConfiguration.class, OmniPaxosLockAutoConfiguration.class })
 @ConditionalOnClass(WorkRunner.class)
 @ConditionalOnBean(OmniPaxosNode.class)
-@EnableConfigurationProperties({ QueueProperties.class, JobProperties.class, RetentionProperties.class })
+@EnableConfigurationProperties(OmniPaxosWorkProperties.class)
 public final class OmniPaxosWorkAutoConfiguration {
 
 	/** For tests that control the time. */
@@ -57,20 +57,20 @@ public final class OmniPaxosWorkAutoConfiguration {
 	@Lazy
 	@ConditionalOnMissingBean
 	WorkRunner omniPaxosWorkRunner(OmniPaxosNode node, ClusterLocks locks, BeanFactory beans, Environment environment,
-			QueueProperties queues, JobProperties jobs, RetentionProperties kept) {
+			OmniPaxosWorkProperties properties) {
 		LateLogs.add(node, WorkRunner.log(), "DurableWork");
 		WorkRunner runner = beans.containsBean(CLOCK)
 				? new WorkRunner(node, locks, beans.getBean(CLOCK, InstantSource.class)) : new WorkRunner(node, locks);
-		runner.trace(tracing(beans, jobs.mdc()));
-		runner.jobOptions(jobs.jobs().attempts(), jobs.jobs().timeout(), jobs.attempts(), jobs.timeouts());
-		runner.runWorkflows(queues.run());
+		runner.trace(tracing(beans, properties.mdc()));
+		runner.jobOptions(properties.jobs().attempts(), properties.jobs().timeout(), properties.attempts(), properties.timeouts());
+		runner.runWorkflows(properties.run());
 		if (Binder.get(environment).bind("omnipaxos.work.concurrency", Integer.class).isBound()) {
-			runner.concurrency(queues.concurrency());
+			runner.concurrency(properties.concurrency());
 		}
-		runner.limits(queues.atOnce(), queues.perSecond(), queues.perKey());
-		kept.applyTo(runner, environment);
+		runner.limits(properties.atOnce(), properties.perSecond(), properties.perKey());
+		properties.applyRetentionTo(runner, environment);
 		runner.virtualThreads(Threading.VIRTUAL.isActive(environment));
-		runner.reuseThreads(queues.reuseThreads());
+		runner.reuseThreads(properties.reuseThreads());
 		if (beans.containsBean(MAPPER)) {
 			runner.mapper(beans.getBean(MAPPER, JsonMapper.class));
 		}
@@ -97,9 +97,9 @@ public final class OmniPaxosWorkAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	DurableMethods omniPaxosDurableMethods(ConfigurableListableBeanFactory beans, ObjectProvider<WorkRunner> runner,
-			QueueProperties queues) {
+			OmniPaxosWorkProperties properties) {
 		DurableMethods methods = new DurableMethods(beans, runner);
-		methods.awaitStarts(queues.awaitStarts());
+		methods.awaitStarts(properties.awaitStarts());
 		return methods;
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -43,9 +44,9 @@ class NetworkFormationTests {
 
 	private OmniPaxosNode node(long pid, String machine) {
 		NodeId self = new NodeId(pid);
-		OmniPaxosNetworkProperties properties = new Binder(
+		OmniPaxosProperties.Cluster properties = new Binder(
 				new MapConfigurationPropertySource(Map.of("omnipaxos.cluster.machine", machine)))
-			.bindOrCreate("omnipaxos.cluster", OmniPaxosNetworkProperties.class);
+			.bindOrCreate("omnipaxos.cluster", OmniPaxosProperties.Cluster.class);
 		OmniPaxosNode.Builder builder = OmniPaxosNode
 			.builder(new OmniPaxosConfig(ClusterConfig.of(1, 1, 2, 3), Timings.server(self)))
 			.storage(new MemoryStorageFactory("data-" + pid, 0))

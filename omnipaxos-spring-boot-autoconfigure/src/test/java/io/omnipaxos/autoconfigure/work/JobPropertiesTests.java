@@ -3,7 +3,6 @@ package io.omnipaxos.autoconfigure.work;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -33,6 +32,8 @@ import org.slf4j.MDC;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
@@ -125,8 +126,7 @@ class JobPropertiesTests {
 
 	@Test
 	void aTimeoutThatIsNoDurationIsRefusedByItsName() {
-		JobProperties properties = new JobProperties(new JobProperties.Jobs(0, Duration.ZERO), Map.of(),
-				Map.of("mail.send", "soon"), List.of());
+		OmniPaxosWorkProperties properties = new Binder(new MapConfigurationPropertySource(Map.of("omnipaxos.work.timeout.mail.send", "soon"))).bindOrCreate("omnipaxos.work", OmniPaxosWorkProperties.class);
 
 		assertThatThrownBy(properties::timeouts).hasMessageContaining("omnipaxos.work.timeout.mail.send");
 	}

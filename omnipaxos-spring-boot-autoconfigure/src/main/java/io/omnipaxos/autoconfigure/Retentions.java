@@ -10,8 +10,6 @@ import io.omnipaxos.node.OmniPaxosNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -20,16 +18,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Configuration properties for the retention of plain logs.
+ * The retentions of plain logs that {@code omnipaxos.retain} sets.
  *
- * @param retain Least number of its last entries that a log keeps, by the name of the
- * log. Older entries become a snapshot, or are deleted if the log has no snapshotter.
- * Zero means no retention.
+ * @param retain numbers of entries, by the names of the logs as the properties spell them
  */
-@ConfigurationProperties("omnipaxos")
-record RetainProperties(@DefaultValue Map<String, Long> retain) {
+record Retentions(Map<String, Long> retain) {
 
-	private static final Logger logger = LoggerFactory.getLogger(RetainProperties.class);
+	private static final Logger logger = LoggerFactory.getLogger(Retentions.class);
 
 	private static final String PREFIX = "omnipaxos.retain.";
 
