@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -13,20 +12,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param dataDir Directory of the database files.
  * @param timeout Maximum time that a request waits for the cluster.
- * @param maxWaitingWrites Writes of this node that may wait for the cluster. Without it,
- * only the limits of the log apply.
  */
 @ConfigurationProperties("kv")
-public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout,
-		@DefaultValue("" + Integer.MAX_VALUE) int maxWaitingWrites) {
-
-	@ConstructorBinding
-	public KeyValueProperties {
-	}
-
-	public KeyValueProperties(String dataDir, Duration timeout) {
-		this(dataDir, timeout, Integer.MAX_VALUE);
-	}
+public record KeyValueProperties(@DefaultValue("./data") String dataDir, @DefaultValue("5s") Duration timeout) {
 
 	/**
 	 * Lets a future fail with a {@link java.util.concurrent.TimeoutException} after the

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import io.omnipaxos.node.Appended;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
-import io.omnipaxos.node.SubscriptionStatus;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -41,14 +40,11 @@ class Store {
 
 	private final KeyValueProperties properties;
 
-	private final WaitingWrites writes;
-
 	Store(ReplicatedLog<KeyValue> log, JsonBody json, KeyValueProperties properties) {
 		this.log = log;
 		this.applied = log.follow(0, this.values::apply);
 		this.json = json;
 		this.properties = properties;
-		this.writes = new WaitingWrites(properties);
 	}
 
 	@PutMapping("/kv/{key}")
@@ -81,16 +77,10 @@ class Store {
 		return read(consistency, minIndex, () -> this.values.page(after, limit));
 	}
 
-	/** Returns why this node applies no entries, unless an operator has paused it. */
-	@Nullable String problem() {
-		SubscriptionStatus status = this.applied.status();
-		return (status.condition() != SubscriptionStatus.Condition.PAUSED) ? status.reason() : null;
-	}
-
 	private CompletableFuture<Written> write(KeyValue entry) {
 		try {
 			return this.properties
-				.inTime(this.writes.admit(() -> this.log.append(entry)).thenCompose(this::whenApplied))
+				.inTime(this.log.append(entry).thenCompose(this::whenApplied))
 				.thenApply((at) -> new Written(entry.key(), at.isIndexKnown() ? at.index() : null));
 		}
 		catch (IllegalArgumentException ex) {

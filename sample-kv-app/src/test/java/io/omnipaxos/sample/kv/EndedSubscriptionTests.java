@@ -38,14 +38,13 @@ class EndedSubscriptionTests {
 
 		this.client.put(NewerVersion.KEY, "whatever").ok();
 
-		for (String component : List.of("keyValue", "omniPaxosListeners", "omniPaxos")) {
+		for (String component : List.of("omniPaxosListeners", "omniPaxos")) {
 			await().until(() -> this.client.get("actuator/health/" + component).status() == 503);
 		}
 		KvClient.Answer health = this.client.get("actuator/health");
 		assertThat(health.body().at("/components/omniPaxosListeners/status").stringValue()).isEqualTo("DOWN");
 		assertThat(health.body().at("/components/omniPaxosListeners/details/logs/keyValue").toString())
-			.contains("A value must be a JSON string or number");
-		assertThat(health.body().at("/components/keyValue").toString()).contains("DOWN", "error", "entry 1 of log");
+			.contains("entry 1 of log", "A value must be a JSON string or number");
 		assertThat(health.body().at("/components/omniPaxos").toString()).contains("DOWN", "upgrade-needed");
 		KvClient.Answer read = this.client.get("kv/a");
 		assertThat(read.status()).isEqualTo(503);

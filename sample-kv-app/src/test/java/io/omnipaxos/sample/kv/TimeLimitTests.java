@@ -3,9 +3,7 @@ package io.omnipaxos.sample.kv;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 
-import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -34,7 +32,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 /** No request waits longer than {@code kv.timeout}. */
 class TimeLimitTests {
 
-	private static final KeyValueProperties PROPERTIES = new KeyValueProperties("", Duration.ofMillis(100), 1);
+	private static final KeyValueProperties PROPERTIES = new KeyValueProperties("", Duration.ofMillis(100));
 
 	private final SlowSnapshotter snapshotter = new SlowSnapshotter();
 
@@ -72,19 +70,6 @@ class TimeLimitTests {
 
 		isGivenUp(new LogController(this.node.log(this.type), PROPERTIES), HttpMethod.POST, "/log/snapshot")
 			.andExpect(jsonPath("$.outcome").value("unknown"));
-	}
-
-	@Test
-	void aWriteBeyondTheLimitDoesNotWaitAtAll() {
-		start(1, 2, 3);
-		Store store = new Store(this.node.log(this.type), new JsonBody(JsonMapper.shared()), PROPERTIES);
-
-		assertThat(store.delete("a")).failsWithin(Patience.LIMIT)
-			.withThrowableThat()
-			.withCauseInstanceOf(TimeoutException.class);
-		assertThat(store.delete("b")).failsWithin(Duration.ZERO)
-			.withThrowableThat()
-			.withCauseInstanceOf(OverloadedException.class);
 	}
 
 	private static ResultActions isGivenUp(Object controller, HttpMethod method, String path) throws Exception {

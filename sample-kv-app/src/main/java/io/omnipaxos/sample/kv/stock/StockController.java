@@ -9,7 +9,6 @@ import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.sample.kv.JsonBody;
 import io.omnipaxos.sample.kv.KeyValueProperties;
-import io.omnipaxos.sample.kv.WaitingWrites;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -39,14 +38,11 @@ class StockController {
 
 	private final KeyValueProperties properties;
 
-	private final WaitingWrites writes;
-
 	StockController(Replicated<Inventory> inventory, Sales sales, JsonBody json, KeyValueProperties properties) {
 		this.inventory = inventory;
 		this.sales = sales;
 		this.json = json;
 		this.properties = properties;
-		this.writes = new WaitingWrites(properties);
 	}
 
 	@PutMapping
@@ -87,8 +83,8 @@ class StockController {
 
 	private <R> CompletableFuture<R> submit(@Nullable String key, Supplier<Command<Inventory, R>> request) {
 		Command<Inventory, R> command = JsonBody.valid(request);
-		return this.properties.inTime(this.writes.admit(() -> JsonBody
-			.valid(() -> (key != null) ? this.inventory.submit(key, command) : this.inventory.submit(command))));
+		return this.properties.inTime(JsonBody
+			.valid(() -> (key != null) ? this.inventory.submit(key, command) : this.inventory.submit(command)));
 	}
 
 	/**
