@@ -9,7 +9,8 @@ import io.omnipaxos.core.message.NodeMessage.Question;
 import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.NodeId;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,8 +26,13 @@ class OlderCopyTests {
 
 	private volatile boolean answers;
 
-	@Test
-	void aPeerThatIsSlowToAnswerIsNotTakenForAnEarlierRelease() {
+	private volatile boolean asks;
+
+	/** A busy peer may have sent no question of its own either. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aNodeDoesNotVoteWithAPeerThatIsSlowToAnswer(boolean peerAsks) {
+		this.asks = peerAsks;
 		try (TestCluster cluster = TestCluster.steady(2).with(ASKING, new Disk()).decorating(this::slow).start()) {
 			await().until(() -> this.questions.get() > 8);
 			assertThat(cluster.log(ASKING).status().acceptedRound()).isEqualTo(Ballot.NONE);
@@ -54,7 +60,11 @@ class OlderCopyTests {
 		if (envelope.message() instanceof Question question && question.topic().equals("disk")) {
 			this.questions.incrementAndGet();
 		}
-		return this.answers || !(envelope.message() instanceof Answer);
+		return this.answers || switch (envelope.message()) {
+			case Answer _ -> false;
+			case Question _ -> this.asks || envelope.from().equals(ASKING);
+			default -> true;
+		};
 	}
 
 }

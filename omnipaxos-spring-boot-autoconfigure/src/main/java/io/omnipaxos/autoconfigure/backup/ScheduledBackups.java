@@ -158,7 +158,7 @@ final class ScheduledBackups extends Lookout implements AutoCloseable {
 			.equals(Optional.of(self));
 	}
 
-	/** Nodes of earlier releases, and those without a directory, do not answer. */
+	/** Nodes without a directory do not answer. */
 	private boolean isReady(NodeId peer) {
 		return this.node.exchange()
 			.ask(peer, TOPIC, new byte[0], PATIENCE)

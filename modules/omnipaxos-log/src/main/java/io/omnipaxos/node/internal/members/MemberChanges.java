@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 
 import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.ReplicaStatus.LearnerStatus;
@@ -81,7 +80,6 @@ public final class MemberChanges {
 	 * @param dropped logs in its storage that its release does not have
 	 * @param transport transport of the node
 	 * @param exchange asks other nodes
-	 * @param mayRemember whether one of them can be expected to know how far a disk was
 	 * @param transportPeers nodes that this one talks to
 	 * @param remembered storages that it remembers of them
 	 * @param rules how voters are chosen if nodes come and go, or {@code null} if
@@ -89,7 +87,7 @@ public final class MemberChanges {
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
 	 */
 	public MemberChanges(OmniPaxosConfig config, StorageFactory storage, Map<String, Replica> replicas,
-			Set<String> dropped, Transport transport, PeerExchange exchange, Predicate<NodeId> mayRemember,
+			Set<String> dropped, Transport transport, PeerExchange exchange,
 			TransportPeers transportPeers, PeerStorageIds remembered, @Nullable VoterRules rules,
 			@Nullable String fixedVoters) {
 		this.fixedVoters = fixedVoters;
@@ -108,7 +106,7 @@ public final class MemberChanges {
 		boolean fixedIds = rules == null && fixedVoters == null;
 		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
 		String disk = (inMemory || storageId.isEmpty() || fixedVoters != null) ? null : storageId;
-		this.olderCopies = new OlderCopies(disk, exchange, mayRemember, this.forgottenVotes, this.lostWrites,
+		this.olderCopies = new OlderCopies(disk, exchange, this.forgottenVotes, this.lostWrites,
 				this.context);
 		this.names = (rules != null && disk != null && !replicas.isEmpty()) ? new VoterNames(storage, this.context)
 				: null;

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.LogDivergedException;
@@ -54,14 +53,7 @@ final class OlderCopies {
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
 	/**
-	 * A peer that has answered the logs in so many periods, and none of these questions,
-	 * doesn't know them: its release or its transport is an earlier one.
-	 */
-	private static final int UNANSWERED = 4;
-
-	/**
-	 * The same for a peer that should know them, and may only be slow. One that can't
-	 * answer must not stop the cluster.
+	 * The number of periods in which a peer may answer the logs and none of these questions. It may only be slow, but one that can't answer must not stop the cluster.
 	 */
 	private static final int OVERDUE = 75;
 
@@ -70,8 +62,6 @@ final class OlderCopies {
 	private final @Nullable String storageId;
 
 	private final PeerExchange exchange;
-
-	private final Predicate<NodeId> mayRemember;
 
 	private final ForgottenVotes votes;
 
@@ -90,13 +80,11 @@ final class OlderCopies {
 	 * Answers the other nodes from now on. Called before the logs start.
 	 * @param storageId identity of this node's disk, or {@code null} if it has none, and
 	 * only remembers those of others
-	 * @param mayRemember whether a peer can be expected to answer
 	 */
-	OlderCopies(@Nullable String storageId, PeerExchange exchange, Predicate<NodeId> mayRemember, ForgottenVotes votes,
+	OlderCopies(@Nullable String storageId, PeerExchange exchange, ForgottenVotes votes,
 			LostWrites lostWrites, ChangeContext context) {
 		this.storageId = storageId;
 		this.exchange = exchange;
-		this.mayRemember = mayRemember;
 		this.votes = votes;
 		this.lostWrites = lostWrites;
 		this.context = context;
@@ -148,8 +136,7 @@ final class OlderCopies {
 	}
 
 	private void ask(String disk, NodeId peer, Contact contact) {
-		int periods = this.mayRemember.test(peer) ? OVERDUE : UNANSWERED;
-		if (contact.answersLogs.getAndSet(false) && ++contact.unanswered >= periods) {
+		if (contact.answersLogs.getAndSet(false) && ++contact.unanswered >= OVERDUE) {
 			open(peer, contact);
 		}
 		Progress progress = progress();

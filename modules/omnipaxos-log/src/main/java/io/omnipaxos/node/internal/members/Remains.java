@@ -37,7 +37,7 @@ record Remains(ClusterConfig configuration, Map<NodeId, LogReport> members) {
 
 	/**
 	 * Returns whether a node is the first without a vote that has all decided entries.
-	 * The remaining voters only have to answer, so they may run the previous release.
+	 * The remaining voters only have to answer.
 	 */
 	boolean areContinuedBy(NodeId node) {
 		long most = this.members.values().stream().mapToLong(LogReport::decided).max().orElse(0);

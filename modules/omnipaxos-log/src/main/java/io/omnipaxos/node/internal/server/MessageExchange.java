@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,8 +57,6 @@ public final class MessageExchange implements PeerExchange {
 	private volatile Map<String, Answerer> furtherAnswerers = Map.of();
 
 	private final Map<Long, Asked> asked = new ConcurrentHashMap<>();
-
-	private final Set<NodeId> askers = ConcurrentHashMap.newKeySet();
 
 	private final OccasionalThread thread;
 
@@ -130,7 +127,6 @@ public final class MessageExchange implements PeerExchange {
 		List<Envelope> others = new ArrayList<>(messages.size());
 		for (Envelope envelope : messages) {
 			if (envelope.message() instanceof Question question && !Relayed.isIn(question)) {
-				this.askers.add(envelope.from());
 				later(() -> onQuestion(envelope.from(), question));
 			}
 			else if (envelope.message() instanceof Answer answer) {
@@ -141,11 +137,6 @@ public final class MessageExchange implements PeerExchange {
 			}
 		}
 		return others;
-	}
-
-	/** Returns whether a question of a peer has arrived, even if it still waits. */
-	boolean wasAskedBy(NodeId peer) {
-		return this.askers.contains(peer);
 	}
 
 	private void later(Runnable task) {

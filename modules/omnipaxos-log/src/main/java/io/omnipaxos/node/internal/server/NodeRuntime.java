@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
@@ -350,10 +349,8 @@ public final class NodeRuntime implements TransportHandler {
 		this.maintenance = new ClusterMaintenance(upkeep, () -> others.peers().addresses().keySet(), this.exchange,
 				this::log);
 		new WritePauses(this.logs, this.transport, this.exchange).answerPeers();
-		// Each node asks a new peer for its release, if its transport can carry that.
-		Predicate<NodeId> mayRemember = this.exchange::wasAskedBy;
 		MemberChanges memberChanges = new MemberChanges(this.config, this.storage, opened, dropped, this.transport,
-				this.exchange, mayRemember, others, this.peerStorages, this.voters, this.fixedVoters);
+				this.exchange, others, this.peerStorages, this.voters, this.fixedVoters);
 		opened.values().forEach(Replica::start);
 		this.changes = memberChanges;
 		List<Runnable> steps = new ArrayList<>();

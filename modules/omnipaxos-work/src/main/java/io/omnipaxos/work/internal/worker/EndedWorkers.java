@@ -29,7 +29,7 @@ public final class EndedWorkers {
 
 	private static final String TOPIC = "work.connected";
 
-	/** A voter of the previous release does not answer. */
+	/** A voter that is down, or runs no durable methods, does not answer. */
 	private static final Duration PATIENCE = Duration.ofSeconds(1);
 
 	private final OmniPaxosNode node;
