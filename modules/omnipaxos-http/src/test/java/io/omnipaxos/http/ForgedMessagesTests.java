@@ -20,7 +20,6 @@ import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,7 +128,7 @@ class ForgedMessagesTests {
 		URI uri = URI.create(this.settings.get(ONE) + TestNode.PATH);
 		try (HandMadeStream stream = HandMadeStream.open(uri, HandMadeStream.headers(1))) {
 			for (Envelope question : this.questions) {
-				stream.send(HandMadeStream.frame(FrameFormat.CBOR, question));
+				stream.send(HandMadeStream.frame(question));
 			}
 			assertThat(stream.end().status()).isEqualTo(204);
 		}

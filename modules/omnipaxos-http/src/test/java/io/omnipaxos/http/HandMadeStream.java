@@ -60,8 +60,8 @@ public final class HandMadeStream implements AutoCloseable {
 	}
 
 	/** Returns a frame with its length prefix. */
-	public static byte[] frame(FrameFormat format, Envelope... messages) throws IOException {
-		FrameWriter frames = new FrameWriter(new FrameCodec(format, 32 << 20));
+	public static byte[] frame(Envelope... messages) throws IOException {
+		FrameWriter frames = new FrameWriter(new FrameCodec(FrameFormat.CBOR, 32 << 20));
 		frames.write(new Frame(TestNode.LOG, List.of(messages)));
 		return frames.take();
 	}

@@ -9,7 +9,6 @@ import java.util.List;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.TransportHandler;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -187,7 +186,7 @@ class LongStreamTests {
 	}
 
 	private static byte[] frame(long round) throws IOException {
-		return HandMadeStream.frame(FrameFormat.CBOR, TestNode.heartbeat(2, 1, round));
+		return HandMadeStream.frame(TestNode.heartbeat(2, 1, round));
 	}
 
 	private void awaitReceived(int messages) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
@@ -176,7 +175,7 @@ class PeerStreamServerTests {
 	}
 
 	private void awaitRead(HandMadeStream stream) throws IOException {
-		stream.send(HandMadeStream.frame(FrameFormat.CBOR, TestNode.heartbeat(2, 1, 1)));
+		stream.send(HandMadeStream.frame(TestNode.heartbeat(2, 1, 1)));
 		patiently().until(() -> !this.one.received().isEmpty());
 	}
 

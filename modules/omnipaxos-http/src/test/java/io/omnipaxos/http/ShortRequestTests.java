@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.omnipaxos.core.message.Envelope;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,7 +62,7 @@ class ShortRequestTests {
 
 	@Test
 	void aFrameMayBeSpreadOverSeveral() throws Exception {
-		byte[] frames = HandMadeStream.frame(FrameFormat.CBOR, FIRST);
+		byte[] frames = HandMadeStream.frame(FIRST);
 
 		assertThat(status(1, false, Arrays.copyOf(frames, 3))).isEqualTo(204);
 		assertThat(status(2, false, Arrays.copyOfRange(frames, 3, 20))).isEqualTo(204);
@@ -76,8 +75,8 @@ class ShortRequestTests {
 
 	@Test
 	void eachIsTakenOnceAndInOrder() throws Exception {
-		byte[] first = HandMadeStream.frame(FrameFormat.CBOR, FIRST);
-		byte[] second = HandMadeStream.frame(FrameFormat.CBOR, SECOND);
+		byte[] first = HandMadeStream.frame(FIRST);
+		byte[] second = HandMadeStream.frame(SECOND);
 		assertThat(status(2, false, second)).as("before the first").isEqualTo(409);
 		assertThat(status(1, false, first)).isEqualTo(204);
 		assertThat(status(1, false, first)).as("again, with a challenge that is used up").isEqualTo(401);
@@ -90,7 +89,7 @@ class ShortRequestTests {
 
 	@Test
 	void withoutASecretEachIsTakenOnceToo() throws Exception {
-		byte[] first = HandMadeStream.frame(FrameFormat.CBOR, FIRST);
+		byte[] first = HandMadeStream.frame(FIRST);
 		RecordingHandler open = new RecordingHandler();
 		try (TestNode unlocked = new TestNode(1, TestNode.settings(), TestNode.freePorts(1, 2, 3)).start(open)) {
 			for (String last : List.of("", "OmniPaxos-Last")) {
@@ -110,8 +109,8 @@ class ShortRequestTests {
 
 	@Test
 	void aProofCoversNumberAndBody() throws Exception {
-		byte[] first = HandMadeStream.frame(FrameFormat.CBOR, FIRST);
-		byte[] second = HandMadeStream.frame(FrameFormat.CBOR, SECOND);
+		byte[] first = HandMadeStream.frame(FIRST);
+		byte[] second = HandMadeStream.frame(SECOND);
 		assertThat(status(1, false, first)).isEqualTo(204);
 
 		Map<String, String> proven = proven(3, false, second);

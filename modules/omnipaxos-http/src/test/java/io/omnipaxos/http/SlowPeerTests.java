@@ -21,7 +21,6 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.TransportHandler;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +91,7 @@ class SlowPeerTests {
 			this.ports.put(TWO, slow.port());
 			try (TestNode first = new TestNode(1, settings(SILENCE), this.ports).start(this.one);
 					HandMadeStream back = HandMadeStream.open(first.uri(), HandMadeStream.headers(1))) {
-				byte[] signOfLife = HandMadeStream.frame(FrameFormat.CBOR, TestNode.heartbeat(2, 1, 1));
+				byte[] signOfLife = HandMadeStream.frame(TestNode.heartbeat(2, 1, 1));
 				inSteps(() -> back.send(signOfLife));
 				patiently().untilAsserted(() -> assertThat(this.one.connected()).contains(TWO));
 
@@ -108,7 +107,7 @@ class SlowPeerTests {
 
 	@Test
 	void aPeerIsHeardWhileALongMessageComesIn() throws IOException {
-		byte[] frame = HandMadeStream.frame(FrameFormat.CBOR, new Envelope(TWO, ONE, 1, proposal(1, 6 << 20)));
+		byte[] frame = HandMadeStream.frame(new Envelope(TWO, ONE, 1, proposal(1, 6 << 20)));
 		ByteBuffer left = ByteBuffer.wrap(frame);
 		try (StuckPeer silent = new StuckPeer()) {
 			this.ports.put(TWO, silent.port());

@@ -7,6 +7,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,14 +17,12 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.internal.recognising.Members;
 import io.omnipaxos.http.internal.sending.Retry;
 import io.omnipaxos.node.internal.release.Release;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,12 +52,11 @@ class StreamRefusalTests {
 		this.node.close();
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void aBatchPostedByHandIsTaken(FrameFormat format) throws Exception {
-		byte[] body = HandMadeStream.frame(format, heartbeat(1), heartbeat(2));
+	@Test
+	void aBatchPostedByHandIsTaken() throws Exception {
+		byte[] body = HandMadeStream.frame(heartbeat(1), heartbeat(2));
 
-		assertThat(post(Map.of("Content-Type", format.mediaType() + "; charset=utf-8"), body).statusCode())
+		assertThat(post(Map.of("Content-Type", "application/cbor; charset=utf-8"), body).statusCode())
 			.isEqualTo(204);
 
 		assertThat(this.handler.received()).containsExactly(heartbeat(1), heartbeat(2));
@@ -66,7 +64,7 @@ class StreamRefusalTests {
 
 	@Test
 	void aBatchWithoutContentTypeIsTakenAsCbor() throws Exception {
-		assertThat(post(Map.of(), HandMadeStream.frame(FrameFormat.CBOR, heartbeat(1))).statusCode()).isEqualTo(204);
+		assertThat(post(Map.of(), HandMadeStream.frame(heartbeat(1))).statusCode()).isEqualTo(204);
 		assertThat(this.handler.received()).containsExactly(heartbeat(1));
 	}
 
@@ -74,7 +72,7 @@ class StreamRefusalTests {
 	@CsvSource({ "-2, 400, 2 releases older", "-1, 204, ''", "0, 204, ''", "1, 204, ''", "3, 400, 3 releases newer" })
 	void onlyNeighbouringReleasesAreAccepted(int distance, int status, String reason) throws Exception {
 		HttpResponse<String> answer = post(Map.of("OmniPaxos-Release", Integer.toString(Release.CURRENT + distance)),
-				HandMadeStream.frame(FrameFormat.CBOR, heartbeat(1)));
+				HandMadeStream.frame(heartbeat(1)));
 
 		assertThat(answer.statusCode()).isEqualTo(status);
 		assertThat(answer.body()).contains(reason);
@@ -97,7 +95,7 @@ class StreamRefusalTests {
 	@ParameterizedTest
 	@MethodSource("wrongHeaders")
 	void aStreamThatOpensWronglyIsRefusedWithAReason(String header, String value, int status) throws Exception {
-		HttpResponse<String> answer = post(Map.of(header, value), HandMadeStream.frame(FrameFormat.CBOR, heartbeat(1)));
+		HttpResponse<String> answer = post(Map.of(header, value), HandMadeStream.frame(heartbeat(1)));
 
 		assertThat(answer.statusCode()).isEqualTo(status);
 		assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
@@ -156,17 +154,16 @@ class StreamRefusalTests {
 		assertThat(this.http.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(400);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void aMalformedFrameIsRefused(FrameFormat format) throws Exception {
+	@Test
+	void aMalformedFrameIsRefused() throws Exception {
 		byte[] garbage = ByteBuffer.allocate(104).putInt(100).array();
-		assertThat(post(Map.of("Content-Type", format.mediaType()), garbage).statusCode()).isEqualTo(400);
+		assertThat(post(Map.of("Content-Type", "application/cbor"), garbage).statusCode()).isEqualTo(400);
 		assertNothingButServes();
 	}
 
 	@Test
 	void aTruncatedFrameIsRefused() throws Exception {
-		byte[] frame = HandMadeStream.frame(FrameFormat.CBOR, heartbeat(1));
+		byte[] frame = HandMadeStream.frame(heartbeat(1));
 		assertThat(post(Map.of(), Arrays.copyOf(frame, frame.length - 1)).statusCode()).isEqualTo(400);
 		assertNothingButServes();
 	}
@@ -181,8 +178,9 @@ class StreamRefusalTests {
 	}
 
 	@Test
-	void jsonSentAsCborIsRefused() throws Exception {
-		byte[] json = HandMadeStream.frame(FrameFormat.JSON, heartbeat(1));
+	void jsonIsRefused() throws Exception {
+		byte[] json = ByteBuffer.allocate(16).putInt(12).put("{\"log\":\"kv\"}".getBytes(StandardCharsets.UTF_8)).array();
+		assertThat(post(Map.of("Content-Type", "application/json"), json).statusCode()).isEqualTo(415);
 		assertThat(post(Map.of("Content-Type", "application/cbor"), json).statusCode()).isEqualTo(400);
 		assertNothingButServes();
 	}
@@ -190,7 +188,7 @@ class StreamRefusalTests {
 	@Test
 	void aMessageInTheNameOfAnotherNodeIsRefused() throws Exception {
 		Envelope foreign = new Envelope(new NodeId(3), new NodeId(1), 1, heartbeat(1).message());
-		assertThat(post(Map.of(), HandMadeStream.frame(FrameFormat.CBOR, foreign)).statusCode()).isEqualTo(403);
+		assertThat(post(Map.of(), HandMadeStream.frame(foreign)).statusCode()).isEqualTo(403);
 		assertNothingButServes();
 	}
 
@@ -204,7 +202,7 @@ class StreamRefusalTests {
 
 	private void assertNothingButServes() throws IOException, InterruptedException {
 		assertThat(this.handler.received()).isEmpty();
-		assertThat(post(Map.of(), HandMadeStream.frame(FrameFormat.CBOR, heartbeat(7))).statusCode()).isEqualTo(204);
+		assertThat(post(Map.of(), HandMadeStream.frame(heartbeat(7))).statusCode()).isEqualTo(204);
 		assertThat(this.handler.received()).containsExactly(heartbeat(7));
 	}
 

@@ -8,8 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.omnipaxos.core.message.ElectionMessage.HeartbeatRequest;
+import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.OmniPaxosNode;
+import io.omnipaxos.node.wire.Frame;
+import io.omnipaxos.node.wire.FrameCodec;
+import io.omnipaxos.node.wire.FrameException;
+import io.omnipaxos.node.wire.FrameFormat;
+import io.omnipaxos.node.wire.FrameWriter;
 import io.omnipaxos.test.internal.Patience;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,13 +53,12 @@ class SilentPeerTests {
 		}
 	}
 
-	private static String streamWithOneFrame() {
-		String json = """
-				{"log":"any","messages":[{"from":2,"to":1,"configuration":1,\
-				"HeartbeatRequest":{"session":1,"round":1,"storage":""}}]}""";
-		String frame = "\0\0\0" + (char) json.length() + json;
+	private static String streamWithOneFrame() throws FrameException {
+		FrameWriter frames = new FrameWriter(new FrameCodec(FrameFormat.CBOR, 1 << 10));
+		frames.write(new Frame("any", List.of(new Envelope(new NodeId(2), new NodeId(1), 1, new HeartbeatRequest(1, 1)))));
+		String frame = new String(frames.take(), StandardCharsets.ISO_8859_1);
 		List<String> lines = new ArrayList<>(List.of("POST /omnipaxos/stream HTTP/1.1", "Host: localhost",
-				"Content-Type: application/json", "Transfer-Encoding: chunked"));
+				"Content-Type: application/cbor", "Transfer-Encoding: chunked"));
 		StreamApplication.opening(1).forEach((name, value) -> lines.add(name + ": " + value));
 		lines.addAll(List.of("", Integer.toHexString(frame.length()), frame, ""));
 		return String.join("\r\n", lines);

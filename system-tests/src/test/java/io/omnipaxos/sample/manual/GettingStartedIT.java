@@ -74,8 +74,6 @@ class GettingStartedIT {
 			assertThat(terminal.type("! ./run-cluster")).contains("another one runs here");
 			type(terminal, page.subList(1, FIRST_USE));
 			assertThat(told).hasSize(5).allSatisfy(behindProxy::type);
-			assertThat(Manual.typed(Reader.NEWCOMER, "docs/inside/peer-streams.md")).singleElement()
-				.satisfies((frame) -> assertThat(terminal.type(frame.text())).contains("409").contains("storage"));
 			type(terminal, page.subList(FIRST_USE, build));
 			Files.createLink(jar, SAMPLE);
 			type(terminal, page.subList(build, page.size()));

@@ -9,7 +9,7 @@ enum Reader {
 	VISITOR("README\\.md", "curl "),
 
 	/** Runs the sample: {@link GettingStartedIT}. */
-	NEWCOMER(Manual.SAMPLE + "|docs/inside/peer-streams\\.md", ""),
+	NEWCOMER(Manual.SAMPLE, ""),
 
 	/** Builds an application from the one to copy: {@link OwnApplicationIT}. */
 	LEARNER("docs/start/tutorial\\.md", ""),

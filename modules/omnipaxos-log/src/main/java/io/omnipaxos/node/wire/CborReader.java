@@ -3,7 +3,6 @@ package io.omnipaxos.node.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Deque;
 import java.util.Objects;
 
@@ -13,9 +12,13 @@ import tools.jackson.core.JsonToken;
 /**
  * Reads a frame in {@link Cbor}. Every length is checked against the rest of the frame
  * before anything is allocated. Tags and strings in chunks are refused: no release writes
- * them.
+ * them. Callers check the current token before they ask for its value.
  */
-final class CborReader implements TokenReader {
+final class CborReader {
+
+	static final int MAX_DEPTH = 16;
+
+	private static final int MAX_NAME_LENGTH = 64;
 
 	private static final long UNTIL_BREAK = -1;
 
@@ -41,8 +44,8 @@ final class CborReader implements TokenReader {
 		this.end = offset + length;
 	}
 
-	@Override
-	public @Nullable JsonToken next() throws FrameException {
+	/** Moves to the next token, which is {@code null} after the last one. */
+	@Nullable JsonToken next() throws FrameException {
 		Container container = this.open.peek();
 		if (container != null) {
 			this.current = nextIn(container);
@@ -138,36 +141,29 @@ final class CborReader implements TokenReader {
 		}
 	}
 
-	@Override
-	public @Nullable JsonToken current() {
+	@Nullable JsonToken current() {
 		return this.current;
 	}
 
-	@Override
-	public long number() throws FrameException {
+	long number() throws FrameException {
 		if (this.argument < 0) {
 			throw FrameException.malformed("A number is too large");
 		}
 		return (this.type == Cbor.NEGATIVE) ? -1 - this.argument : this.argument;
 	}
 
-	@Override
-	public String text() throws FrameException {
+	/** Returns a name or a string. */
+	String text() throws FrameException {
 		int length = (int) this.argument;
 		String text = new String(this.frame, this.position - length, length, StandardCharsets.UTF_8);
 		// The constructor puts this character where the bytes are malformed.
-		if (text.indexOf('\ufffd') >= 0 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), content())) {
+		if (text.indexOf('\ufffd') >= 0 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes())) {
 			throw FrameException.malformed("A text is not in UTF-8");
 		}
 		return text;
 	}
 
-	@Override
-	public byte[] bytes() throws FrameException {
-		return (this.type == Cbor.BYTES) ? content() : Base64.getDecoder().decode(text());
-	}
-
-	private byte[] content() {
+	byte[] bytes() {
 		return Arrays.copyOfRange(this.frame, this.position - (int) this.argument, this.position);
 	}
 

@@ -3,12 +3,12 @@ package io.omnipaxos.node.wire;
 import java.nio.charset.StandardCharsets;
 
 /** Writes a frame as {@link Cbor}, with numbers and lengths in their shortest form. */
-final class CborWriter implements TokenWriter {
+final class CborWriter {
 
 	private final FrameBuffer out;
 
 	/** Whether each open array has to end with a break. */
-	private final boolean[] indefinite = new boolean[TokenReader.MAX_DEPTH];
+	private final boolean[] indefinite = new boolean[CborReader.MAX_DEPTH];
 
 	private int openArrays;
 
@@ -16,58 +16,49 @@ final class CborWriter implements TokenWriter {
 		this.out = out;
 	}
 
-	@Override
-	public void startObject() {
+	void startObject() {
 		this.out.write(Cbor.MAP | Cbor.INDEFINITE);
 	}
 
-	@Override
-	public void endObject() {
+	void endObject() {
 		this.out.write(Cbor.BREAK);
 	}
 
-	@Override
-	public void startArray() {
+	void startArray() {
 		this.indefinite[this.openArrays++] = true;
 		this.out.write(Cbor.ARRAY | Cbor.INDEFINITE);
 	}
 
-	@Override
-	public void startArray(int size) {
+	/** Starts an array with exactly this number of elements. */
+	void startArray(int size) {
 		this.indefinite[this.openArrays++] = false;
 		head(Cbor.ARRAY, size);
 	}
 
-	@Override
-	public void endArray() {
+	void endArray() {
 		if (this.indefinite[--this.openArrays]) {
 			this.out.write(Cbor.BREAK);
 		}
 	}
 
-	@Override
-	public TokenWriter name(String name) {
+	CborWriter name(String name) {
 		text(name);
 		return this;
 	}
 
-	@Override
-	public void number(long value) {
+	void number(long value) {
 		head((value < 0) ? Cbor.NEGATIVE : Cbor.UNSIGNED, (value < 0) ? -1 - value : value);
 	}
 
-	@Override
-	public void flag(boolean value) {
+	void flag(boolean value) {
 		this.out.write(value ? Cbor.TRUE : Cbor.FALSE);
 	}
 
-	@Override
-	public void text(String value) {
+	void text(String value) {
 		string(Cbor.TEXT, value.getBytes(StandardCharsets.UTF_8));
 	}
 
-	@Override
-	public void bytes(byte[] value) {
+	void bytes(byte[] value) {
 		string(Cbor.BYTES, value);
 	}
 

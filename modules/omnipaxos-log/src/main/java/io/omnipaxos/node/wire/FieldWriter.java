@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes the fields of a message in the format of {@link ValueReader}. */
 final class FieldWriter implements Fields {
 
-	private final TokenWriter out;
+	private final CborWriter out;
 
-	FieldWriter(TokenWriter out) {
+	FieldWriter(CborWriter out) {
 		this.out = out;
 	}
 

@@ -10,15 +10,14 @@ import io.omnipaxos.core.message.Message;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.wire.FrameException.Reason;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 
 /**
  * Turns frames into bytes and back. Thread-safe.
  * <p>
- * In JSON a frame is <pre>
+ * In the diagnostic notation of CBOR, a frame is <pre>
  * {"log": "kv", "messages": [
  *   {"from": 1, "to": 2, "configuration": 1, "AcceptDecide":
- *     {"ballot": [1, 4, 0, 1], "from": 7, "entries": [[1, 2, 17, "YQ==", "Yg=="]], "decidedIndex": 6}}]}
+ *     {"ballot": [1, 4, 0, 1], "from": 7, "entries": [[1, 2, 17, h'61', h'62']], "decidedIndex": 6}}]}
  * </pre> A ballot is {@code [configuration, n, priority, pid]}, and entries are runs of
  * consecutive proposals, {@code [pid, session, seq of the first, content...]}. A sender
  * that knows the identity of its log adds it as {@code identity}. Unknown fields are
@@ -101,7 +100,7 @@ public final class FrameCodec {
 	}
 
 	private void write(Frame frame, FrameBuffer buffer) {
-		try (TokenWriter out = this.format.writer(buffer)) {
+		CborWriter out = new CborWriter(buffer);
 			FieldWriter fields = new FieldWriter(out);
 			out.startObject();
 			out.name("log").text(frame.log());
@@ -111,10 +110,9 @@ public final class FrameCodec {
 			}
 			out.endArray();
 			out.endObject();
-		}
 	}
 
-	private static void write(Envelope envelope, TokenWriter out, FieldWriter fields) {
+	private static void write(Envelope envelope, CborWriter out, FieldWriter fields) {
 		out.startObject();
 		fields.number("from", envelope.from().value());
 		fields.number("to", envelope.to().value());
@@ -141,10 +139,10 @@ public final class FrameCodec {
 			throw new FrameException(Reason.TOO_LARGE,
 					"A frame of %s bytes exceeds the limit of %s".formatted(length, this.maxFrameBytes));
 		}
-		try (TokenReader tokens = this.format.reader(bytes, offset, length)) {
-			return readFrame(new ValueReader(tokens, this.maxFrameBytes));
+		try {
+			return readFrame(new ValueReader(new CborReader(bytes, offset, length), this.maxFrameBytes));
 		}
-		catch (JacksonException | IllegalArgumentException | ArithmeticException ex) {
+		catch (IllegalArgumentException | ArithmeticException ex) {
 			throw new FrameException(Reason.MALFORMED, "Not a frame: " + ex.getMessage(), ex);
 		}
 	}

@@ -1,13 +1,10 @@
 package io.omnipaxos.node.wire;
 
-/** The encodings of frames. */
+/** The encoding of frames. */
 public enum FrameFormat {
 
 	/** Compact, for the communication between nodes. */
-	CBOR("application/cbor"),
-
-	/** Readable, with bytes in Base64, for humans. */
-	JSON("application/json");
+	CBOR("application/cbor");
 
 	private final String mediaType;
 
@@ -18,14 +15,6 @@ public enum FrameFormat {
 	/** Returns the media type, without parameters. */
 	public String mediaType() {
 		return this.mediaType;
-	}
-
-	TokenWriter writer(FrameBuffer out) {
-		return (this == CBOR) ? new CborWriter(out) : new JsonWriter(out);
-	}
-
-	TokenReader reader(byte[] bytes, int offset, int length) {
-		return (this == CBOR) ? new CborReader(bytes, offset, length) : new JsonReader(bytes, offset, length);
 	}
 
 }

@@ -32,14 +32,14 @@ final class ValueReader {
 	/** More nodes than any stop-sign names. */
 	private static final int MAX_MEMBERS = 1024;
 
-	private final TokenReader parser;
+	private final CborReader parser;
 
 	/** Memory that the frame may still take, by {@link FrameSize}. */
 	private long budget;
 
 	private final Map<Long, NodeId> nodes = new HashMap<>();
 
-	ValueReader(TokenReader parser, long budget) {
+	ValueReader(CborReader parser, long budget) {
 		this.parser = parser;
 		this.budget = budget;
 	}
@@ -133,10 +133,7 @@ final class ValueReader {
 	}
 
 	Payload bytes() throws FrameException {
-		// Bytes in CBOR, Base64 in JSON.
-		if (this.parser.current() != JsonToken.VALUE_EMBEDDED_OBJECT) {
-			expect(JsonToken.VALUE_STRING);
-		}
+		expect(JsonToken.VALUE_EMBEDDED_OBJECT);
 		return Payload.of(this.parser.bytes());
 	}
 

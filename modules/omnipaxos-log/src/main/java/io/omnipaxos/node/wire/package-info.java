@@ -1,5 +1,5 @@
 /**
- * Messages between nodes in frames, as CBOR or as JSON, and the safe output of text from
+ * Messages between nodes in frames of CBOR, and the safe output of text from
  * other nodes.
  * <p>
  * Written by hand, token by token: no data from a peer chooses a class, and nothing uses

@@ -8,13 +8,12 @@ import io.omnipaxos.node.wire.FrameException.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Earlier releases read and write their frames with Jackson's CBOR module. */
+/** Frames are standard CBOR, which Jackson's module reads and writes, too. */
 class CborTests {
 
 	private static final CBORMapper JACKSON = new CBORMapper();
@@ -26,12 +25,6 @@ class CborTests {
 	private static final String HEAD = "a2636c6f67626b766178";
 
 	private final FrameCodec codec = new FrameCodec(FrameFormat.CBOR, 1 << 20);
-
-	@Test
-	void jacksonFindsTheSameMessagesAsInJson() throws FrameException {
-		assertThat(JsonMapper.shared().writeValueAsBytes(JACKSON.readTree(this.codec.encode(SAMPLES))))
-			.isEqualTo(new FrameCodec(FrameFormat.JSON, 1 << 20).encode(SAMPLES));
-	}
 
 	@Test
 	void framesOfJacksonAreRead() throws FrameException {

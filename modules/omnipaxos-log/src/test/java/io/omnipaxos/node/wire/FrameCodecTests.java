@@ -1,7 +1,11 @@
 package io.omnipaxos.node.wire;
 
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -23,16 +27,18 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.node.wire.FrameException.Reason;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.cbor.CBORMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Frames keep their format in both encodings, and later versions may add fields. */
+/** Frames keep their format, and later versions may add fields. JSON stands for the same items in CBOR here. */
 class FrameCodecTests {
 
 	private static final int LIMIT = 1 << 20;
+
+	private static final CBORMapper CBOR = new CBORMapper();
 
 	private static final String ACK = "{\"ballot\":[1,2,3,4],\"round\":5}";
 
@@ -47,10 +53,9 @@ class FrameCodecTests {
 				: Stream.of(type);
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void everyMessageComesBackAsItWas(FrameFormat format) throws FrameException {
-		FrameCodec codec = new FrameCodec(format, LIMIT);
+	@Test
+	void everyMessageComesBackAsItWas() throws FrameException {
+		FrameCodec codec = new FrameCodec(FrameFormat.CBOR, LIMIT);
 		Frame frame = new Frame("kv", MessageSamples.all().stream().map(MessageSamples::envelope).toList());
 		byte[] bytes = codec.encode(frame);
 		assertThat(codec.decode(bytes, 0, bytes.length)).isEqualTo(frame);
@@ -82,11 +87,11 @@ class FrameCodecTests {
 
 	/** The names are the wire format: this fails when a record or a field is renamed. */
 	@Test
-	void aFrameInJsonIsReadable() throws FrameException {
+	void aFrameHasTheNamesOfItsRecordsAndFields() throws FrameException {
 		Message message = new AcceptDecide(new Ballot(1, 4, 0, new NodeId(1)), 7,
 				MessageSamples.entries().subList(0, 3), 6);
 		Frame frame = new Frame("kv", List.of(new Envelope(new NodeId(1), new NodeId(2), 1, message)));
-		assertThat(new String(new FrameCodec(FrameFormat.JSON, LIMIT).encode(frame), StandardCharsets.UTF_8))
+		assertThat(asJson(frame))
 			.isEqualTo("""
 					{"log":"kv","messages":[{"from":1,"to":2,"configuration":1,"AcceptDecide":\
 					{"ballot":[1,4,0,1],"from":7,"entries":[[1,4,17,"c2V2ZW50ZWVu",""],[1,4,20,"dHdlbnR5"]],\
@@ -107,10 +112,9 @@ class FrameCodecTests {
 	void theRequestOfAFollowerIsABarrierRequestWithOneMoreField() throws FrameException {
 		Message request = new FollowerBarrierRequest(new Ballot(1, 2, 3, new NodeId(4)), new BarrierRequest(5, 6));
 
-		byte[] json = new FrameCodec(FrameFormat.JSON, LIMIT)
-			.encode(new Frame("kv", List.of(MessageSamples.envelope(request))));
+		String json = asJson(new Frame("kv", List.of(MessageSamples.envelope(request))));
 
-		assertThat(json).asString(StandardCharsets.UTF_8)
+		assertThat(json)
 			.contains("\"BarrierRequest\":{\"ballot\":[1,2,3,4],\"session\":5,\"id\":6}");
 	}
 
@@ -124,7 +128,7 @@ class FrameCodecTests {
 
 	@Test
 	void whatIsNoFrameIsMalformed() {
-		assertMalformed("");
+		assertMalformed(new byte[0]);
 		assertMalformed("null");
 		assertMalformed("[]");
 		assertMalformed("{\"messages\":[]}");
@@ -132,8 +136,9 @@ class FrameCodecTests {
 		assertMalformed("{\"log\":\"" + "x".repeat(65) + "\",\"messages\":[]}");
 		assertMalformed("{\"log\":\"kv\",\"messages\":{}}");
 		assertMalformed("{\"log\":\"kv\",\"messages\":[7]}");
-		assertMalformed("{\"log\":\"kv\",\"messages\":[");
-		assertMalformed("{\"log\":\"kv\",\"messages\":[]} {}");
+		byte[] whole = asCbor("{\"log\":\"kv\",\"messages\":[]}");
+		assertMalformed(Arrays.copyOf(whole, whole.length - 2));
+		assertMalformed(Arrays.copyOf(whole, whole.length + 1));
 		assertMalformed("{\"log\":\"kv\",\"more\":" + "[".repeat(17) + "]".repeat(17) + "}");
 	}
 
@@ -159,13 +164,14 @@ class FrameCodecTests {
 			.returns(Reason.TOO_LARGE, FrameException::reason);
 	}
 
-	/** Three bytes of JSON for each entry, and an object of a hundred bytes in memory. */
+	/** One byte for each entry, and an object of a hundred bytes in memory. */
 	@Test
 	void aSmallFrameCannotBecomeALargeHeap() {
-		String entries = "\"\",".repeat(LIMIT / 10) + "\"\"";
-		assertThatExceptionOfType(FrameException.class)
-			.isThrownBy(() -> decode("{\"log\":\"kv\",\"messages\":[{\"from\":1,\"to\":2,\"configuration\":1,"
-					+ "\"Propose\":{\"entries\":[[1,1,1," + entries + "]]}}]}"))
+		List<Object> run = new ArrayList<>(List.of(1, 1, 1));
+		run.addAll(Collections.nCopies(LIMIT / 10, new byte[0]));
+		byte[] bytes = CBOR.writeValueAsBytes(Map.of("log", "kv", "messages",
+				List.of(Map.of("from", 1, "to", 2, "configuration", 1, "Propose", Map.of("entries", List.of(run))))));
+		assertThatExceptionOfType(FrameException.class).isThrownBy(() -> decode(bytes))
 			.returns(Reason.TOO_LARGE, FrameException::reason);
 	}
 
@@ -187,14 +193,29 @@ class FrameCodecTests {
 		return "{\"log\":\"kv\",\"messages\":[{\"from\":1,\"to\":2,\"configuration\":1,\"ReadAck\":" + ack + "}]}";
 	}
 
+	private static String asJson(Frame frame) throws FrameException {
+		return JsonMapper.shared().writeValueAsString(CBOR.readTree(new FrameCodec(FrameFormat.CBOR, LIMIT).encode(frame)));
+	}
+
+	private static byte[] asCbor(String json) {
+		return CBOR.writeValueAsBytes(JsonMapper.shared().readTree(json));
+	}
+
 	private static Frame decode(String json) throws FrameException {
-		byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-		return new FrameCodec(FrameFormat.JSON, LIMIT).decode(bytes, 0, bytes.length);
+		return decode(asCbor(json));
+	}
+
+	private static Frame decode(byte[] bytes) throws FrameException {
+		return new FrameCodec(FrameFormat.CBOR, LIMIT).decode(bytes, 0, bytes.length);
 	}
 
 	private static void assertMalformed(String json) {
-		assertThatExceptionOfType(FrameException.class).as(json)
-			.isThrownBy(() -> decode(json))
+		assertMalformed(asCbor(json));
+	}
+
+	private static void assertMalformed(byte[] bytes) {
+		assertThatExceptionOfType(FrameException.class).as(HexFormat.of().formatHex(bytes))
+			.isThrownBy(() -> decode(bytes))
 			.returns(Reason.MALFORMED, FrameException::reason);
 	}
 

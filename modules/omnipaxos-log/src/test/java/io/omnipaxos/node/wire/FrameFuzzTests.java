@@ -6,8 +6,7 @@ import java.util.SplittableRandom;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
@@ -24,10 +23,9 @@ class FrameFuzzTests {
 
 	private static final List<Envelope> SAMPLES = MessageSamples.all().stream().map(MessageSamples::envelope).toList();
 
-	@ParameterizedTest
-	@EnumSource
-	void mutatedFramesAreReadOrRefused(FrameFormat format) throws FrameException {
-		FrameCodec codec = new FrameCodec(format, 1 << 16);
+	@Test
+	void mutatedFramesAreReadOrRefused() throws FrameException {
+		FrameCodec codec = new FrameCodec(FrameFormat.CBOR, 1 << 16);
 		Long only = Long.getLong("omnipaxos.fuzz.seed");
 		if (only != null) {
 			isRefused(codec, only);

@@ -5,11 +5,9 @@ import java.math.BigInteger;
 import java.util.function.Consumer;
 
 import io.omnipaxos.node.wire.FrameException.Reason;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.cbor.CBORFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,29 +19,25 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class FrameLimitsTests {
 
-	@ParameterizedTest
-	@EnumSource
-	void whatIsSkippedMayBeNestedSomewhat(FrameFormat format) throws FrameException {
-		assertThat(decode(format, (out) -> nest(out, 10)).log()).isEqualTo("kv");
+	@Test
+	void whatIsSkippedMayBeNestedSomewhat() throws FrameException {
+		assertThat(decode((out) -> nest(out, 10)).log()).isEqualTo("kv");
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void nothingIsNestedWithoutEnd(FrameFormat format) {
-		assertRefused(format, (out) -> nest(out, 17));
+	@Test
+	void nothingIsNestedWithoutEnd() {
+		assertRefused((out) -> nest(out, 17));
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void noNameIsLong(FrameFormat format) {
-		assertRefused(format, (out) -> out.writeNumberProperty("n".repeat(1_000), 1));
+	@Test
+	void noNameIsLong() {
+		assertRefused((out) -> out.writeNumberProperty("n".repeat(1_000), 1));
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void noNumberIsLong(FrameFormat format) {
+	@Test
+	void noNumberIsLong() {
 		String nines = "9".repeat(1_000);
-		assertRefused(format, (out) -> {
+		assertRefused((out) -> {
 			out.writeArrayPropertyStart("messages");
 			out.writeStartObject();
 			out.writeName("from");
@@ -54,10 +48,9 @@ class FrameLimitsTests {
 	}
 
 	/** An empty object takes a byte or two in the frame, and far more in memory. */
-	@ParameterizedTest
-	@EnumSource
-	void aSmallFrameDoesNotBecomeManyMessages(FrameFormat format) {
-		assertThatExceptionOfType(FrameException.class).isThrownBy(() -> decode(format, (out) -> {
+	@Test
+	void aSmallFrameDoesNotBecomeManyMessages() {
+		assertThatExceptionOfType(FrameException.class).isThrownBy(() -> decode((out) -> {
 			out.writeArrayPropertyStart("messages");
 			for (int i = 0; i < 1_000; i++) {
 				out.writeStartObject();
@@ -77,22 +70,22 @@ class FrameLimitsTests {
 		}
 	}
 
-	private static void assertRefused(FrameFormat format, Consumer<JsonGenerator> content) {
-		assertThatExceptionOfType(FrameException.class).isThrownBy(() -> decode(format, content))
+	private static void assertRefused(Consumer<JsonGenerator> content) {
+		assertThatExceptionOfType(FrameException.class).isThrownBy(() -> decode(content))
 			.extracting(FrameException::reason)
 			.isEqualTo(Reason.MALFORMED);
 	}
 
-	private static Frame decode(FrameFormat format, Consumer<JsonGenerator> content) throws FrameException {
+	private static Frame decode(Consumer<JsonGenerator> content) throws FrameException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (JsonGenerator out = ((format == FrameFormat.CBOR) ? new CBORFactory() : new JsonFactory())
+		try (JsonGenerator out = new CBORFactory()
 			.createGenerator(ObjectWriteContext.empty(), bytes)) {
 			out.writeStartObject();
 			out.writeStringProperty("log", "kv");
 			content.accept(out);
 			out.writeEndObject();
 		}
-		return new FrameCodec(format, 1 << 16).decode(bytes.toByteArray(), 0, bytes.size());
+		return new FrameCodec(FrameFormat.CBOR, 1 << 16).decode(bytes.toByteArray(), 0, bytes.size());
 	}
 
 }

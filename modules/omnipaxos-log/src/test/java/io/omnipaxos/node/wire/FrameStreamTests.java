@@ -14,8 +14,6 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.node.wire.FrameException.Reason;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -28,16 +26,14 @@ class FrameStreamTests {
 
 	private final FrameCodec codec = new FrameCodec(FrameFormat.CBOR, 4 << 20);
 
-	@ParameterizedTest
-	@EnumSource
-	void framesFollowEachOther(FrameFormat format) throws IOException {
-		FrameCodec formatted = new FrameCodec(format, 4 << 20);
+	@Test
+	void framesFollowEachOther() throws IOException {
 		List<Frame> frames = List.of(new Frame("a", List.of()), large(100_000), samples(), large(10), large(2_000_000));
-		FrameWriter writer = new FrameWriter(formatted);
+		FrameWriter writer = new FrameWriter(this.codec);
 		for (Frame frame : frames) {
 			writer.write(frame);
 		}
-		FrameReader reader = new FrameReader(new Trickle(writer.take()), formatted);
+		FrameReader reader = new FrameReader(new Trickle(writer.take()), this.codec);
 		for (Frame frame : frames) {
 			assertThat(reader.read()).isEqualTo(frame);
 		}

@@ -59,7 +59,7 @@ final class IncomingSeries {
 	synchronized void check(ShortRequest request, Function<String, @Nullable String> headers)
 			throws StreamRefusedException {
 		if (this.opened != null) {
-			this.opened.check(this.codec.format(), request.step(), headers);
+			this.opened.check(request.step(), headers);
 		}
 		if (request.number() != this.next) {
 			throw new StreamRefusedException(409,

@@ -42,7 +42,7 @@ public final class StreamEntrance {
 
 	private final @Nullable PeerCertificates certificates;
 
-	private final int maxFrameBytes;
+	private final FrameCodec codec;
 
 	private final Repetitions repetitions = new Repetitions();
 
@@ -53,7 +53,7 @@ public final class StreamEntrance {
 		this.directory = directory;
 		this.secret = secret;
 		this.certificates = certificates;
-		this.maxFrameBytes = maxFrameBytes;
+		this.codec = new FrameCodec(FrameFormat.CBOR, maxFrameBytes);
 	}
 
 	/**
@@ -117,28 +117,28 @@ public final class StreamEntrance {
 	}
 
 	private void take(PeerRequest request) throws IOException, StreamRefusedException {
-		FrameCodec codec = new FrameCodec(format(request.header("Content-Type")), this.maxFrameBytes);
+		checkContentType(request.header("Content-Type"));
 		checkOrigin(request);
 		StreamOpening opening = StreamOpening.read(request::header, this.streams.formatLevel());
 		checkCertificate(opening, request);
 		ShortRequest part = ShortRequest.read(request::header);
 		if (part != null) {
-			take(part, opening, codec, request);
+			take(part, opening, request);
 		}
 		else if (request.header(StreamOpening.TRIAL) != null) {
-			enter(opening, codec.format(), StreamStep.TRIAL, request);
+			enter(opening, StreamStep.TRIAL, request);
 			this.streams.tryOut(opening, request);
 		}
 		else {
-			enter(opening, codec.format(), StreamStep.STREAM, request);
-			this.streams.take(opening, codec, request);
+			enter(opening, StreamStep.STREAM, request);
+			this.streams.take(opening, this.codec, request);
 		}
 	}
 
-	private SecretLock.@Nullable Opened enter(StreamOpening opening, FrameFormat format, StreamStep step,
+	private SecretLock.@Nullable Opened enter(StreamOpening opening, StreamStep step,
 			PeerRequest request) throws StreamRefusedException {
 		try {
-			return (this.secret != null) ? this.secret.enter(opening, format, step, request::header) : null;
+			return (this.secret != null) ? this.secret.enter(opening, step, request::header) : null;
 		}
 		catch (StreamRefusedException ex) {
 			throw logged(ex, request);
@@ -146,10 +146,10 @@ public final class StreamEntrance {
 	}
 
 	/** Handles one of the short requests that replace a stream, in the calling thread. */
-	private void take(ShortRequest part, StreamOpening opening, FrameCodec codec, PeerRequest request)
+	private void take(ShortRequest part, StreamOpening opening, PeerRequest request)
 			throws IOException, StreamRefusedException {
 		IncomingSeries series = (part.number() == 1)
-				? this.streams.beginSeries(opening, codec, enter(opening, codec.format(), part.step(), request))
+				? this.streams.beginSeries(opening, this.codec, enter(opening, part.step(), request))
 				: this.streams.series(opening);
 		series.check(part, request::header);
 		byte[] body = request.body().readNBytes(ShortRequest.MAX_BYTES + 1);
@@ -169,18 +169,11 @@ public final class StreamEntrance {
 		request.accept(Map.of());
 	}
 
-	private static FrameFormat format(@Nullable String contentType) throws StreamRefusedException {
-		if (contentType == null) {
-			return FrameFormat.CBOR;
+	private static void checkContentType(@Nullable String contentType) throws StreamRefusedException {
+		if (contentType != null && !contentType.split(";", 2)[0].strip().equalsIgnoreCase(FrameFormat.CBOR.mediaType())) {
+			throw new StreamRefusedException(415, "This is not the content type of a peer stream",
+					"Send 'application/cbor'.");
 		}
-		String mediaType = contentType.split(";", 2)[0].strip();
-		for (FrameFormat format : FrameFormat.values()) {
-			if (format.mediaType().equalsIgnoreCase(mediaType)) {
-				return format;
-			}
-		}
-		throw new StreamRefusedException(415, "This is not the content type of a peer stream",
-				"Send 'application/cbor' or 'application/json'.");
 	}
 
 	private void checkOrigin(PeerRequest request) throws StreamRefusedException {

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.function.Function;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +124,7 @@ public final class SecretLock {
 	 * @throws StreamRefusedException if the secret is not proven, or there is no such
 	 * challenge
 	 */
-	public synchronized Opened enter(StreamOpening opening, FrameFormat format, StreamStep step,
+	public synchronized Opened enter(StreamOpening opening, StreamStep step,
 			Function<String, @Nullable String> headers) throws StreamRefusedException {
 		StreamHandshake handshake = StreamHandshake.read(opening, headers);
 		Map<String, Asked> ofPeer = this.asked.getOrDefault(opening.from(), Map.of());
@@ -135,7 +134,7 @@ public final class SecretLock {
 			throw notOpen();
 		}
 		Opened opened = new Opened(handshake, open.secret(), open.challenge(), this.storageId);
-		opened.check(format, step, headers);
+		opened.check(step, headers);
 		ofPeer.put(handshake.nonce(), open.used());
 		return opened;
 	}
@@ -180,9 +179,9 @@ public final class SecretLock {
 		 * Checks that a request comes from the same sender.
 		 * @throws StreamRefusedException if it does not prove that
 		 */
-		public void check(FrameFormat format, StreamStep step, Function<String, @Nullable String> headers)
+		public void check(StreamStep step, Function<String, @Nullable String> headers)
 				throws StreamRefusedException {
-			if (!this.secret.isProven(this.handshake.step(step, this.challenge, this.storageId, format),
+			if (!this.secret.isProven(this.handshake.step(step, this.challenge, this.storageId),
 					proof(headers))) {
 				throw notOpen();
 			}

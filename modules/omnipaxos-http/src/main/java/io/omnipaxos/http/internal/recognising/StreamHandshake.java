@@ -86,8 +86,8 @@ public record StreamHandshake(StreamOpening opening, long time, String nonce) {
 	}
 
 	/** Returns the values that the sender proves when it continues after the answer. */
-	public List<String> step(StreamStep step, String challenge, String receiverStorageId, FrameFormat format) {
-		List<String> said = said(step.name(), challenge, receiverStorageId, format.mediaType());
+	public List<String> step(StreamStep step, String challenge, String receiverStorageId) {
+		List<String> said = said(step.name(), challenge, receiverStorageId, FrameFormat.CBOR.mediaType());
 		said.addAll(step.details());
 		return said;
 	}

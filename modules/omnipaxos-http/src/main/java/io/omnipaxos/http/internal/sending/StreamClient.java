@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.StreamSettings;
-import io.omnipaxos.http.internal.recognising.Introduction;
 import io.omnipaxos.http.internal.recognising.Members;
 import io.omnipaxos.http.internal.recognising.PeerDirectory;
 import io.omnipaxos.http.internal.recognising.PeerRecognition;
@@ -259,7 +258,7 @@ public final class StreamClient {
 			if (this.secret != null) {
 				request.setHeader(StreamHandshake.CHALLENGE, answer.challenge());
 				this.handshake.write(request, this.secret
-					.prove(this.handshake.step(step, answer.challenge(), answer.storageId(), FrameFormat.CBOR)));
+					.prove(this.handshake.step(step, answer.challenge(), answer.storageId())));
 			}
 			return request;
 		}

@@ -12,7 +12,6 @@ import io.omnipaxos.http.RecordingHandler;
 import io.omnipaxos.http.TestNode;
 import io.omnipaxos.http.internal.recognising.Introduction;
 import io.omnipaxos.http.internal.recognising.StreamOpening;
-import io.omnipaxos.node.wire.FrameFormat;
 import io.omnipaxos.node.wire.Repetitions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +118,7 @@ class RivalWatchTests {
 	}
 
 	private static byte[] frame() throws IOException {
-		return HandMadeStream.frame(FrameFormat.CBOR, TestNode.heartbeat(2, 1, 1));
+		return HandMadeStream.frame(TestNode.heartbeat(2, 1, 1));
 	}
 
 }

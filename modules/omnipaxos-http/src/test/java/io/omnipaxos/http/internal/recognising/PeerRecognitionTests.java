@@ -27,7 +27,6 @@ import io.omnipaxos.http.RecordingHandler;
 import io.omnipaxos.http.TestNode;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport.LocalNode;
-import io.omnipaxos.node.wire.FrameFormat;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -200,7 +199,7 @@ class PeerRecognitionTests {
 	}
 
 	private HttpResponse<String> post(String storageId, long round) throws IOException, InterruptedException {
-		byte[] body = HandMadeStream.frame(FrameFormat.CBOR, heartbeat(round));
+		byte[] body = HandMadeStream.frame(heartbeat(round));
 		return this.http.send(request(storageId).POST(BodyPublishers.ofByteArray(body)).build(),
 				BodyHandlers.ofString());
 	}

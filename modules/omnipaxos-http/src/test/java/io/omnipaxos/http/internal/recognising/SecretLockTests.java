@@ -18,7 +18,6 @@ import io.omnipaxos.http.HandMadeStream;
 import io.omnipaxos.http.RecordingHandler;
 import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.http.TestNode;
-import io.omnipaxos.node.wire.FrameFormat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,13 +124,13 @@ class SecretLockTests {
 	}
 
 	@Test
-	void aProofCoversTheContentType() throws Exception {
+	void aProofDoesNotAdmitAnotherContentType() throws Exception {
 		Map<String, String> headers = headers(SECRET);
 		HttpResponse<String> answer = ask(headers);
 		Map<String, String> proven = provenStream(SECRET, headers, answer);
 		proven.put("Content-Type", "application/json");
 
-		assertThat(post(proven)).isEqualTo(401);
+		assertThat(post(proven)).isEqualTo(415);
 	}
 
 	@Test
@@ -170,7 +169,7 @@ class SecretLockTests {
 		prove(SECRET, late, System.currentTimeMillis() - 90_000);
 		Map<String, String> newer = headers(SECRET);
 		try (HandMadeStream stream = HandMadeStream.open(this.node.uri(), provenStream(SECRET, newer, ask(newer)))) {
-			stream.send(HandMadeStream.frame(FrameFormat.CBOR, heartbeat()));
+			stream.send(HandMadeStream.frame(heartbeat()));
 			Awaitility.await().untilAsserted(() -> assertThat(this.handler.received()).hasSize(1));
 
 			assertRefused(ask(repeated), 409, "This question was already answered");
@@ -278,7 +277,7 @@ class SecretLockTests {
 	}
 
 	private int post(Map<String, String> headers) throws IOException, InterruptedException {
-		byte[] body = HandMadeStream.frame(FrameFormat.CBOR, heartbeat());
+		byte[] body = HandMadeStream.frame(heartbeat());
 		return this.http.send(request(headers).POST(BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofString())
 			.statusCode();
 	}
