@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.Lookout;
 import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.core.LogDivergedException;
@@ -23,8 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for failures of a node with its own storage that a restart cures. It has its own
- * thread, because the scheduler of the node may be what has failed.
+ * Looks for failures of a node that a restart cures, and ends its process. It has its own thread, because the scheduler of the node may be what has failed.
  */
 final class FailureWatch extends Lookout implements AutoCloseable {
 
@@ -36,13 +36,18 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 	private static final List<String> HEAP_FLAGS = List.of("-XX:+ExitOnOutOfMemoryError",
 			"-XX:+CrashOnOutOfMemoryError");
 
+	/** The exit status in the mode {@code database}. */
+	private static final int FAILURE = 1;
+
 	private final ScheduledExecutorService thread;
+
+	private final ClusterMode mode;
 
 	private final Supplier<OmniPaxosNode> storingNode;
 
 	private final BooleanSupplier closedH2;
 
-	private final @Nullable Consumer<String> exit;
+	private final @Nullable ObjIntConsumer<String> exit;
 
 	private long ticks;
 
@@ -51,12 +56,13 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 	/**
 	 * Creates a watch.
 	 * @param storingNode returns the node of this process that has the storage, if any
-	 * @param exit takes the reason, once. With {@code null}, nothing is watched
+	 * @param exit takes the reason and the exit status, once. With {@code null}, nothing is watched
 	 */
-	FailureWatch(ScheduledExecutorService thread, Supplier<OmniPaxosNode> storingNode, BooleanSupplier closedH2,
-			@Nullable Consumer<String> exit) {
+	FailureWatch(ScheduledExecutorService thread, ClusterMode mode, Supplier<OmniPaxosNode> storingNode, BooleanSupplier closedH2,
+			@Nullable ObjIntConsumer<String> exit) {
 		super(thread, storingNode.get().tolerance().dividedBy(3));
 		this.thread = thread;
+		this.mode = mode;
 		this.storingNode = storingNode;
 		this.closedH2 = closedH2;
 		this.exit = exit;
@@ -67,7 +73,7 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 		if (this.exit == null) {
 			return;
 		}
-		if (!this.storingNode.get().isInMemory()
+		if (this.mode != ClusterMode.DATABASE && !this.storingNode.get().isInMemory()
 				&& Collections.disjoint(ManagementFactory.getRuntimeMXBean().getInputArguments(), HEAP_FLAGS)) {
 			logger.warn("A full heap can end threads of the web server without ending the process, although '{}' is"
 					+ " set. Start the JVM with {}", ProcessExit.PROPERTY, HEAP_FLAGS.get(0));
@@ -77,26 +83,32 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 
 	@Override
 	protected void look() {
+		if (this.exit == null) {
+			return;
+		}
 		OmniPaxosNode node = this.storingNode.get();
-		// A restart would lose its copy, which may be the last one.
-		if (this.exit == null || node.isInMemory()) {
-			return;
-		}
-		Map<String, Throwable> failures = failuresOf(node);
-		if (!failures.values().stream().allMatch(FailureWatch::isCuredByRestart)) {
-			return;
-		}
-		Optional<String> reason = failures.keySet()
-			.stream()
-			.findFirst()
-			.map("its log %s has stopped"::formatted)
-			.or(() -> endedTicks(node))
-			.or(() -> Optional.of("H2 has closed its database").filter((text) -> this.closedH2.getAsBoolean()));
+		// An instance in this mode has no data, so it can start again after any failure.
+		boolean shared = this.mode == ClusterMode.DATABASE;
+		Optional<String> reason = shared ? stoppedLog(failuresOf(node)) : curableFailure(node);
 		// A shutdown may have closed the database since this look has begun.
 		if (reason.isPresent() && isRunning()) {
 			stop();
-			this.exit.accept(reason.get());
+			this.exit.accept(reason.get(), shared ? FAILURE : ProcessExit.TEMPORARY_FAILURE);
 		}
+	}
+
+	private Optional<String> curableFailure(OmniPaxosNode node) {
+		Map<String, Throwable> failures = failuresOf(node);
+		// A node in memory would lose its copy, which may be the last one.
+		if (node.isInMemory() || !failures.values().stream().allMatch(FailureWatch::isCuredByRestart)) {
+			return Optional.empty();
+		}
+		return stoppedLog(failures).or(() -> endedTicks(node))
+			.or(() -> Optional.of("H2 has closed its database").filter((text) -> this.closedH2.getAsBoolean()));
+	}
+
+	private static Optional<String> stoppedLog(Map<String, Throwable> failures) {
+		return failures.keySet().stream().findFirst().map("its log %s has stopped"::formatted);
 	}
 
 	private static Map<String, Throwable> failuresOf(OmniPaxosNode node) {

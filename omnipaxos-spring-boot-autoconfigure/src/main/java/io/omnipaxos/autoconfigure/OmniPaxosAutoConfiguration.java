@@ -199,14 +199,13 @@ public final class OmniPaxosAutoConfiguration {
 		return new ProgressWatch(node, ticks.scheduler(), states.stream().toList());
 	}
 
-	/** The mode {@code database} has its own rule, because its instances have no data. */
 	@Bean
 	FailureWatch omniPaxosFailureWatch(OmniPaxosNode node, ConfigurableListableBeanFactory beans,
 			ClusterFormation formation, ClusterMode mode, Environment environment) {
-		boolean wanted = mode != ClusterMode.DATABASE && mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
-		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")),
+		boolean wanted = mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
+		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")), mode,
 				() -> formation.storingNode(node), new H2Probe(beans),
-				wanted ? (reason) -> ProcessExit.begin(reason, ProcessExit.TEMPORARY_FAILURE) : null);
+				wanted ? ProcessExit::begin : null);
 	}
 
 	@Bean

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.core.LogDivergedException;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -71,7 +72,20 @@ class FailureWatchTests {
 		failWith(node, new StorageException("No space left on device", null));
 		lookOften(watch, 3);
 
-		assertThat(this.exits).containsExactly("its log words has stopped");
+		assertThat(this.exits).containsExactly("its log words has stopped: 75");
+	}
+
+	@Test
+	void anInstanceOnADatabaseEndsAfterAnyFailureOfALog() {
+		OmniPaxosNode node = start(faulty(StorageFactory.IN_MEMORY_ID_PREFIX + "copy"), 1);
+		FailureWatch watch = watch(node, ClusterMode.DATABASE);
+		lookOften(watch, 3);
+		assertThat(this.exits).isEmpty();
+
+		failWith(node, new StorageDamagedException("bit", null));
+		lookOften(watch, 3);
+
+		assertThat(this.exits).containsExactly("its log words has stopped: 1");
 	}
 
 	@Test
@@ -111,7 +125,7 @@ class FailureWatchTests {
 		await().until(this.ticks::isTerminated);
 		lookOften(watch, 40);
 
-		assertThat(this.exits).containsExactly("its scheduler runs no ticks");
+		assertThat(this.exits).containsExactly("its scheduler runs no ticks: 75");
 	}
 
 	@Test
@@ -140,10 +154,14 @@ class FailureWatchTests {
 	}
 
 	private FailureWatch watch(OmniPaxosNode node) {
+		return watch(node, ClusterMode.STATIC);
+	}
+
+	private FailureWatch watch(OmniPaxosNode node, ClusterMode mode) {
 		ScheduledExecutorService blocked = Executors.newSingleThreadScheduledExecutor();
 		Semaphore end = new Semaphore(0);
 		blocked.execute(end::acquireUninterruptibly);
-		FailureWatch watch = new FailureWatch(blocked, () -> node, () -> false, this.exits::add);
+		FailureWatch watch = new FailureWatch(blocked, mode, () -> node, () -> false, (reason, status) -> this.exits.add(reason + ": " + status));
 		this.opened.push(end::release);
 		this.opened.push(watch);
 		watch.start();

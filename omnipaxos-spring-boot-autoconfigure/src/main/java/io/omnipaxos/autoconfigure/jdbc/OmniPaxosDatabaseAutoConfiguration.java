@@ -146,9 +146,4 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		};
 	}
 
-	@Bean
-	NodeListener omniPaxosExitOnFailure(Environment environment) {
-		return new ExitOnFailure(environment);
-	}
-
 }
