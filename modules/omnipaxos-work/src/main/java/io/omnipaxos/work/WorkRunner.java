@@ -234,7 +234,7 @@ public final class WorkRunner {
 
 	/**
 	 * Chooses virtual or platform threads for methods and steps. By default, they are
-	 * virtual if the JDK has them. Call it before {@link #start}.
+	 * virtual. Call it before {@link #start}.
 	 */
 	public void virtualThreads(boolean virtual) {
 		this.setup.threads.useVirtual(virtual);

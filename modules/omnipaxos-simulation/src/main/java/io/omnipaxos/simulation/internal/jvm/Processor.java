@@ -316,7 +316,7 @@ public final class Processor extends Surroundings {
 	@Override
 	protected boolean isHere() {
 		Thread thread = Thread.currentThread();
-		return thread == this.runner || VirtualThreads.isVirtual(thread);
+		return thread == this.runner || thread.isVirtual();
 	}
 
 	@Override

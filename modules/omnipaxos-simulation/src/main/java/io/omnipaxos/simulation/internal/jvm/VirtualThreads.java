@@ -62,11 +62,6 @@ final class VirtualThreads {
 		return field;
 	}
 
-	/** This class is compiled for JDK 17, which does not have the method. */
-	static boolean isVirtual(Thread thread) {
-		return TYPE.isInstance(thread);
-	}
-
 	static Thread create(Executor scheduler, String name, Runnable task) {
 		try {
 			return (Thread) CONSTRUCTOR.newInstance(scheduler, name, 0, task);

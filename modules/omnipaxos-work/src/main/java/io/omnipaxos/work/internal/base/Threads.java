@@ -33,6 +33,8 @@ public final class Threads {
 	private final Factories platform = new Factories(DaemonThread.detached(NAME + "thread"),
 			DaemonThread.named(NAME + "thread"), PLATFORM);
 
+	private final Factories virtual = new Factories(virtualThreads(false), virtualThreads(true), VIRTUAL);
+
 	/**
 	 * Platform threads, because steps that compute may occupy all carriers of virtual
 	 * ones. It adds threads while these wait for futures: a thread for each of thousands
@@ -58,11 +60,11 @@ public final class Threads {
 
 	private final AtomicInteger waiting = new AtomicInteger();
 
-	private volatile Factories factories = virtualOrPlatform();
+	private volatile Factories factories = this.virtual;
 
-	/** Chooses virtual threads if there are any, or platform threads. */
+	/** Chooses virtual or platform threads. */
 	public void useVirtual(boolean virtual) {
-		this.factories = virtual ? virtualOrPlatform() : this.platform;
+		this.factories = virtual ? this.virtual : this.platform;
 	}
 
 	/** Lets a platform thread serve one run after the other. */
@@ -70,21 +72,8 @@ public final class Threads {
 		this.reusing = reuse;
 	}
 
-	private Factories virtualOrPlatform() {
-		try {
-			return new Factories(virtual(false), virtual(true), VIRTUAL);
-		}
-		catch (ReflectiveOperationException ex) {
-			return this.platform;
-		}
-	}
-
-	private static ThreadFactory virtual(boolean inheriting) throws ReflectiveOperationException {
-		Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-		Class<?> type = Class.forName("java.lang.Thread$Builder");
-		type.getMethod("name", String.class, long.class).invoke(builder, NAME, 0);
-		type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, inheriting);
-		return (ThreadFactory) type.getMethod("factory").invoke(builder);
+	private static ThreadFactory virtualThreads(boolean inheriting) {
+		return Thread.ofVirtual().name(NAME, 0).inheritInheritableThreadLocals(inheriting).factory();
 	}
 
 	public boolean areVirtual() {
