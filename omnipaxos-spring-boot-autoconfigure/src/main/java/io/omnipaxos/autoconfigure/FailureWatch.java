@@ -24,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for failures of a node that a restart cures, and ends its process. It has its own thread, because the scheduler of the node may be what has failed.
+ * Looks for failures of a node that a restart cures, and ends its process. It has its own
+ * thread, because the scheduler of the node may be what has failed.
  */
 final class FailureWatch extends Lookout implements AutoCloseable {
 
@@ -56,10 +57,11 @@ final class FailureWatch extends Lookout implements AutoCloseable {
 	/**
 	 * Creates a watch.
 	 * @param storingNode returns the node of this process that has the storage, if any
-	 * @param exit takes the reason and the exit status, once. With {@code null}, nothing is watched
+	 * @param exit takes the reason and the exit status, once. With {@code null}, nothing
+	 * is watched
 	 */
-	FailureWatch(ScheduledExecutorService thread, ClusterMode mode, Supplier<OmniPaxosNode> storingNode, BooleanSupplier closedH2,
-			@Nullable ObjIntConsumer<String> exit) {
+	FailureWatch(ScheduledExecutorService thread, ClusterMode mode, Supplier<OmniPaxosNode> storingNode,
+			BooleanSupplier closedH2, @Nullable ObjIntConsumer<String> exit) {
 		super(thread, storingNode.get().tolerance().dividedBy(3));
 		this.thread = thread;
 		this.mode = mode;

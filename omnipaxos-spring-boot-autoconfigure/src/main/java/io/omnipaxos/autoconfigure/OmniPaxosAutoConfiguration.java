@@ -139,8 +139,8 @@ public final class OmniPaxosAutoConfiguration {
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
 			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
-			ObjectProvider<DeclaredRetentions> declared,
-			ClusterMode mode, ClusterFormation formation, Environment environment) {
+			ObjectProvider<DeclaredRetentions> declared, ClusterMode mode, ClusterFormation formation,
+			Environment environment) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
 			.clusterName(formation.clusterName())
 			.tickInterval(properties.tickInterval())
@@ -156,7 +156,8 @@ public final class OmniPaxosAutoConfiguration {
 		NodeLogs named = new NodeLogs(types);
 		named.begunIn(properties.cluster().begunIn()).forEach(builder::begunIn);
 		types.forEach(builder::log);
-		new Retentions(properties.retain()).applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(), environment);
+		new Retentions(properties.retain()).applyTo(builder, named, declared.getIfAvailable(() -> Map::of).retentions(),
+				environment);
 		Optional.ofNullable(properties.storage().snapshotEvery()).ifPresent(builder::snapshotEvery);
 		if (properties.storage().snapshotBySize()) {
 			builder.snapshotBySize();
@@ -204,8 +205,7 @@ public final class OmniPaxosAutoConfiguration {
 			ClusterFormation formation, ClusterMode mode, Environment environment) {
 		boolean wanted = mode != ClusterMode.TEST && ProcessExit.isWanted(environment);
 		return new FailureWatch(Pools.timer(DaemonThread.named("omnipaxos-failures")), mode,
-				() -> formation.storingNode(node), new H2Probe(beans),
-				wanted ? ProcessExit::begin : null);
+				() -> formation.storingNode(node), new H2Probe(beans), wanted ? ProcessExit::begin : null);
 	}
 
 	@Bean

@@ -124,18 +124,20 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * host name, service:shop for a registry of Spring Cloud, a list of addresses such as
 	 * kv-1:8080,kv-2:8080, or directory for those on one machine. By default, directory,
 	 * except in containers.
-	 * @param founders Number of instances that start a new cluster together. By default, the
-	 * number of voters. Set it to the number of replicas.
+	 * @param founders Number of instances that start a new cluster together. By default,
+	 * the number of voters. Set it to the number of replicas.
 	 * @param voters Number of instances that vote. Three voters tolerate one failure, and
 	 * five tolerate two.
-	 * @param replaceAfter How long a voter may be away before another instance votes instead.
-	 * @param machine Machine or zone of this instance. The votes are spread over as many as
-	 * possible. By default, each instance counts as a separate machine.
+	 * @param replaceAfter How long a voter may be away before another instance votes
+	 * instead.
+	 * @param machine Machine or zone of this instance. The votes are spread over as many
+	 * as possible. By default, each instance counts as a separate machine.
 	 */
 	public record Cluster(@DefaultValue("omnipaxos") String name, @DefaultValue("1") int configurationId,
 			@DefaultValue List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
-			@DefaultValue Map<String, Integer> begunIn, @DefaultValue("false") boolean join,
-			@Nullable String discovery, @Nullable Integer founders, @DefaultValue("3") int voters, @DefaultValue("10s") Duration replaceAfter, @Nullable String machine) {
+			@DefaultValue Map<String, Integer> begunIn, @DefaultValue("false") boolean join, @Nullable String discovery,
+			@Nullable Integer founders, @DefaultValue("3") int voters, @DefaultValue("10s") Duration replaceAfter,
+			@Nullable String machine) {
 
 		public Cluster {
 			// An empty element between or after commas is bound as null.
@@ -260,25 +262,27 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * @param givenUp IDs of old storages to ignore. A node refuses to start with an empty
 	 * storage while another configured storage holds its logs, unless the ID of that
 	 * storage is listed here.
-	 * @param snapshotBySize Whether a log that has a snapshotter takes a snapshot whenever
-	 * its new entries are as large as the previous one. A small snapshot waits for 10,000
-	 * entries, or for the number in snapshot-every.
-	 * @param repair Whether this node scrubs its storage, sets a damaged one aside, gets its
-	 * vote back, rebuilds tables that differ from the majority's, and hands over the lead if
-	 * its disk is slow.
-	 * @param scrubInterval Time between two scrubs, if repair is on. The first one follows
-	 * the start.
+	 * @param snapshotBySize Whether a log that has a snapshotter takes a snapshot
+	 * whenever its new entries are as large as the previous one. A small snapshot waits
+	 * for 10,000 entries, or for the number in snapshot-every.
+	 * @param repair Whether this node scrubs its storage, sets a damaged one aside, gets
+	 * its vote back, rebuilds tables that differ from the majority's, and hands over the
+	 * lead if its disk is slow.
+	 * @param scrubInterval Time between two scrubs, if repair is on. The first one
+	 * follows the start.
 	 * @param scrubRate Bytes that a scrub reads in a second at most.
 	 */
 	public record Storage(@Nullable Type type, @Nullable Long snapshotEvery, @DefaultValue Memory memory,
-			@DefaultValue List<String> givenUp, @DefaultValue("false") boolean snapshotBySize, @DefaultValue("false") boolean repair, @DefaultValue("1d") Duration scrubInterval, @DefaultValue("16MB") DataSize scrubRate) {
+			@DefaultValue List<String> givenUp, @DefaultValue("false") boolean snapshotBySize,
+			@DefaultValue("false") boolean repair, @DefaultValue("1d") Duration scrubInterval,
+			@DefaultValue("16MB") DataSize scrubRate) {
 
 		public Storage {
 			givenUp = List.copyOf(givenUp);
 			check(snapshotEvery == null || snapshotEvery > 0, "storage.snapshot-every", String.valueOf(snapshotEvery),
 					"must be at least 1");
-			check(scrubInterval.toSeconds() >= 1 && scrubInterval.toDays() <= 366, "storage.scrub-interval", scrubInterval,
-					"must be between a second and a year, with its unit, such as 6h");
+			check(scrubInterval.toSeconds() >= 1 && scrubInterval.toDays() <= 366, "storage.scrub-interval",
+					scrubInterval, "must be between a second and a year, with its unit, such as 6h");
 			check(scrubRate.toKilobytes() >= 64, "storage.scrub-rate", scrubRate,
 					"must be at least 64KB, with its unit, such as 16MB");
 		}

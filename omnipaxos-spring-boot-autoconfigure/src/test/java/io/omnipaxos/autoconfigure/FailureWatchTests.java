@@ -161,7 +161,8 @@ class FailureWatchTests {
 		ScheduledExecutorService blocked = Executors.newSingleThreadScheduledExecutor();
 		Semaphore end = new Semaphore(0);
 		blocked.execute(end::acquireUninterruptibly);
-		FailureWatch watch = new FailureWatch(blocked, mode, () -> node, () -> false, (reason, status) -> this.exits.add(reason + ": " + status));
+		FailureWatch watch = new FailureWatch(blocked, mode, () -> node, () -> false,
+				(reason, status) -> this.exits.add(reason + ": " + status));
 		this.opened.push(end::release);
 		this.opened.push(watch);
 		watch.start();

@@ -42,7 +42,8 @@ class RetainPropertiesTests {
 			this.environment.getPropertySources()
 				.addFirst(new SystemEnvironmentPropertySource("systemEnvironment", Map.of(otherKey, other)));
 		}
-		Retentions retentions = new Retentions(Binder.get(this.environment).bindOrCreate("omnipaxos", OmniPaxosProperties.class).retain());
+		Retentions retentions = new Retentions(
+				Binder.get(this.environment).bindOrCreate("omnipaxos", OmniPaxosProperties.class).retain());
 
 		assertThat(retentions.byLog(new NodeLogs(List.of(EntryType.ofBytes("keyValue"))), this.environment))
 			.isEqualTo(Map.of("keyValue", applied));

@@ -119,8 +119,7 @@ final class RawHandshake {
 				"%s %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n".formatted(this.method, uri.getPath()));
 		this.headers.forEach((header) -> head.append("%s: %s\r\n".formatted(header.name(), header.value())));
 		ByteArrayOutputStream request = new ByteArrayOutputStream();
-		byte[] body = this.method.equals("POST") ? HandMadeStream.frame(TestNode.heartbeat(2, 1, 1))
-				: new byte[0];
+		byte[] body = this.method.equals("POST") ? HandMadeStream.frame(TestNode.heartbeat(2, 1, 1)) : new byte[0];
 		head.append("Content-Length: %d\r\n\r\n".formatted(body.length));
 		request.writeBytes(head.toString().getBytes(StandardCharsets.ISO_8859_1));
 		request.writeBytes(body);

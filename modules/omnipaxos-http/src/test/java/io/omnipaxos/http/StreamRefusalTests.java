@@ -56,8 +56,7 @@ class StreamRefusalTests {
 	void aBatchPostedByHandIsTaken() throws Exception {
 		byte[] body = HandMadeStream.frame(heartbeat(1), heartbeat(2));
 
-		assertThat(post(Map.of("Content-Type", "application/cbor; charset=utf-8"), body).statusCode())
-			.isEqualTo(204);
+		assertThat(post(Map.of("Content-Type", "application/cbor; charset=utf-8"), body).statusCode()).isEqualTo(204);
 
 		assertThat(this.handler.received()).containsExactly(heartbeat(1), heartbeat(2));
 	}
@@ -179,7 +178,10 @@ class StreamRefusalTests {
 
 	@Test
 	void jsonIsRefused() throws Exception {
-		byte[] json = ByteBuffer.allocate(16).putInt(12).put("{\"log\":\"kv\"}".getBytes(StandardCharsets.UTF_8)).array();
+		byte[] json = ByteBuffer.allocate(16)
+			.putInt(12)
+			.put("{\"log\":\"kv\"}".getBytes(StandardCharsets.UTF_8))
+			.array();
 		assertThat(post(Map.of("Content-Type", "application/json"), json).statusCode()).isEqualTo(415);
 		assertThat(post(Map.of("Content-Type", "application/cbor"), json).statusCode()).isEqualTo(400);
 		assertNothingButServes();

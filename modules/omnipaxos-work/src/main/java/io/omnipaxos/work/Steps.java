@@ -177,8 +177,7 @@ public interface Steps {
 	 * @param type class of the result, {@code Void.class} if it is not needed
 	 * @throws StepFailedException if the child has failed or was cancelled
 	 */
-	<B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument,
-			Class<R> type);
+	<B, A, R extends @Nullable Object> R call(String name, DurableMethod<B, A> method, A argument, Class<R> type);
 
 	/** Runs a child by the name of its method, such as {@code quotes.find}. */
 	<R extends @Nullable Object> R call(String name, String method, Object argument, Class<R> type);
@@ -239,8 +238,7 @@ public interface Steps {
 	 * @param elements at least one
 	 * @throws StepFailedException if all branches have dropped out
 	 */
-	<E, R extends @Nullable Object> R first(String name, List<E> elements,
-			Function<? super E, ? extends R> branch);
+	<E, R extends @Nullable Object> R first(String name, List<E> elements, Function<? super E, ? extends R> branch);
 
 	/**
 	 * Returns the result of the {@linkplain #first(String, List, Function) first} of two

@@ -56,7 +56,8 @@ public class OmniPaxosEndpoint {
 	 * @param tickInterval time between two ticks of the node
 	 */
 	public OmniPaxosEndpoint(OmniPaxosNode node, Duration tickInterval) {
-		this(new Operations(node, Stream::empty, null, new Backups(node, true), new NodeTables(), null), tickInterval, null);
+		this(new Operations(node, Stream::empty, null, new Backups(node, true), new NodeTables(), null), tickInterval,
+				null);
 	}
 
 	OmniPaxosEndpoint(Operations operations, Duration tickInterval, @Nullable NodeHealth health) {
@@ -75,7 +76,8 @@ public class OmniPaxosEndpoint {
 		}
 		ClusterConfig open = this.node.mayGoOnIn();
 		return new NodeDescriptor(this.node.clusterName(), this.node.configuration().configurationId(),
-				this.node.config().server().pid().value(), nodes(), logs, (open != null) ? open.toString() : null, format());
+				this.node.config().server().pid().value(), nodes(), logs, (open != null) ? open.toString() : null,
+				format());
 	}
 
 	private Format format() {
@@ -142,7 +144,10 @@ public class OmniPaxosEndpoint {
 	 * before it is stopped, or takes a backup. Several operations in one request are
 	 * refused.
 	 * @param context user of the request
-	 * @param configurationId number of the next configuration, one above the current one, to end the configuration of all logs. They continue in the next one, which decides by majorities. A repeated call resumes where the last one stopped, and ends no other configuration
+	 * @param configurationId number of the next configuration, one above the current one,
+	 * to end the configuration of all logs. They continue in the next one, which decides
+	 * by majorities. A repeated call resumes where the last one stopped, and ends no
+	 * other configuration
 	 * @param nodes pids of the nodes of that configuration, separated by commas
 	 * @param drain pid of a node that hands over the leadership of all logs
 	 * @param takeBack pid of a drained node that may lead again
@@ -197,7 +202,8 @@ public class OmniPaxosEndpoint {
 	 * @param format format level of the cluster
 	 */
 	public record NodeDescriptor(String cluster, int configurationId, long pid, List<Long> nodes,
-			Map<String, LogDescriptor> logs, @Nullable String mayGoOnIn, Format format) implements OperationResponseBody {
+			Map<String, LogDescriptor> logs, @Nullable String mayGoOnIn,
+			Format format) implements OperationResponseBody {
 
 	}
 

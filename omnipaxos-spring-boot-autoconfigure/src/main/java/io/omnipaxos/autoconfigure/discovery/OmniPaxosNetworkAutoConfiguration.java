@@ -58,9 +58,8 @@ public final class OmniPaxosNetworkAutoConfiguration {
 	private static final long NUMBERS = 1L << 52;
 
 	@Bean
-	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties,
-			ObjectProvider<HttpTransport> transport, Discovery discovery, Environment environment,
-			ListableBeanFactory beans) {
+	ClusterFormation omniPaxosFormation(OmniPaxosProperties properties, ObjectProvider<HttpTransport> transport,
+			Discovery discovery, Environment environment, ListableBeanFactory beans) {
 		checkSettings(environment);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();
 		NodeId drawn = new NodeId(1 + new SecureRandom().nextLong(NUMBERS));
@@ -96,8 +95,7 @@ public final class OmniPaxosNetworkAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Discovery omniPaxosDiscovery(OmniPaxosProperties properties,
-			Environment environment) {
+	Discovery omniPaxosDiscovery(OmniPaxosProperties properties, Environment environment) {
 		return NamedInstances.of(String.valueOf(properties.cluster().discovery()),
 				StreamPlace.withKnownPort(environment), properties.cluster().foundersOrVoters());
 	}

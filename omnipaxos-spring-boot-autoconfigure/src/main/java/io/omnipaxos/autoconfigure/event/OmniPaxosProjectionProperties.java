@@ -19,7 +19,8 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.projections")
-public record OmniPaxosProjectionProperties(@Nullable Boolean acceptEmptyStart, @DefaultValue("10m") Duration compareInterval) {
+public record OmniPaxosProjectionProperties(@Nullable Boolean acceptEmptyStart,
+		@DefaultValue("10m") Duration compareInterval) {
 
 	public OmniPaxosProjectionProperties {
 		if (compareInterval.compareTo(Duration.ofSeconds(1)) < 0) {

@@ -61,8 +61,8 @@ public final class HttpTransport extends TransportDecorator {
 	}
 
 	/**
-	 * Returns the receiver, which has to be registered at
-	 * {@link StreamSettings#path()} with support for asynchronous requests.
+	 * Returns the receiver, which has to be registered at {@link StreamSettings#path()}
+	 * with support for asynchronous requests.
 	 */
 	public HttpServlet servlet() {
 		return this.servlet;

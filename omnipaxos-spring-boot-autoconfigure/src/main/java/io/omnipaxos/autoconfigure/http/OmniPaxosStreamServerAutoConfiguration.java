@@ -43,11 +43,9 @@ public final class OmniPaxosStreamServerAutoConfiguration {
 
 	@Bean
 	PeerStreams omniPaxosTransport(OmniPaxosConfig config, OmniPaxosProperties properties,
-			OmniPaxosTransportProperties transport, StreamSecurity security,
-			ObjectProvider<SslBundles> bundles) {
+			OmniPaxosTransportProperties transport, StreamSecurity security, ObjectProvider<SslBundles> bundles) {
 		StreamsOfProperties streams = new StreamsOfProperties(config, properties, transport);
-		PeerStreams created = new PeerStreams(streams.settings(), security,
-				streams.addresses());
+		PeerStreams created = new PeerStreams(streams.settings(), security, streams.addresses());
 		TransportSecurityFactory.warnIfOpen(security, streams.peers(), transport.path(), false);
 		String bundle = transport.ssl().bundle();
 		if (bundle != null) {

@@ -41,8 +41,8 @@ final class TransportSecurityFactory {
 	StreamSecurity create(Map<NodeId, URI> peers) {
 		String name = this.properties.ssl().bundle();
 		SslBundle bundle = (name != null) ? bundle(name) : null;
-		StreamSecurity security = new StreamSecurity(this.properties.secrets(),
-				this.properties.maxClockSkew(), (bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames());
+		StreamSecurity security = new StreamSecurity(this.properties.secrets(), this.properties.maxClockSkew(),
+				(bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames());
 		if (name != null) {
 			check(security, name, peers);
 		}

@@ -57,7 +57,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
-		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class, DurableWorkEndpoint.Schedules.class, DurableWorkEndpoint.Methods.class, DurableWorkEndpoint.Changes.class })
+		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class,
+		DurableWorkEndpoint.Schedules.class, DurableWorkEndpoint.Methods.class, DurableWorkEndpoint.Changes.class })
 public class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
@@ -99,8 +100,8 @@ public class DurableWorkEndpoint {
 	}
 
 	/**
-	 * Returns one workflow with its steps, a page of those that a filter selects, a hundred
-	 * in each state, or another view.
+	 * Returns one workflow with its steps, a page of those that a filter selects, a
+	 * hundred in each state, or another view.
 	 * @param id id of the only one to return
 	 * @param prefix beginning of the ids
 	 * @param after last id of the previous page
@@ -406,8 +407,7 @@ public class DurableWorkEndpoint {
 	 * @param count how many workflows are in each state
 	 * @param works some of them
 	 */
-	record Works(Map<State, Integer> count,
-			Map<State, List<WorkStatus>> works) implements OperationResponseBody {
+	record Works(Map<State, Integer> count, Map<State, List<WorkStatus>> works) implements OperationResponseBody {
 	}
 
 	/**

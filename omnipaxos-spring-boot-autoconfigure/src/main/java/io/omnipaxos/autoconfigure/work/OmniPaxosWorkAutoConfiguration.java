@@ -62,7 +62,8 @@ public final class OmniPaxosWorkAutoConfiguration {
 		WorkRunner runner = beans.containsBean(CLOCK)
 				? new WorkRunner(node, locks, beans.getBean(CLOCK, InstantSource.class)) : new WorkRunner(node, locks);
 		runner.trace(tracing(beans, properties.mdc()));
-		runner.jobOptions(properties.jobs().attempts(), properties.jobs().timeout(), properties.attempts(), properties.timeouts());
+		runner.jobOptions(properties.jobs().attempts(), properties.jobs().timeout(), properties.attempts(),
+				properties.timeouts());
 		runner.runWorkflows(properties.run());
 		if (Binder.get(environment).bind("omnipaxos.work.concurrency", Integer.class).isBound()) {
 			runner.concurrency(properties.concurrency());

@@ -49,7 +49,8 @@ record OmniPaxosWorkProperties(@DefaultValue("true") boolean run, @DefaultValue(
 		@DefaultValue Map<String, Integer> atOnce, @DefaultValue Map<String, Integer> perSecond,
 		@DefaultValue Map<String, Integer> perKey, @DefaultValue("false") boolean reuseThreads,
 		@DefaultValue("true") boolean awaitStarts, @DefaultValue Jobs jobs, @DefaultValue Map<String, Integer> attempts,
-		@DefaultValue Map<String, String> timeout, @DefaultValue List<String> mdc, @DefaultValue("7d") @DurationUnit(ChronoUnit.DAYS) Duration retention,
+		@DefaultValue Map<String, String> timeout, @DefaultValue List<String> mdc,
+		@DefaultValue("7d") @DurationUnit(ChronoUnit.DAYS) Duration retention,
 		@DefaultValue("100000") int maxFinished) {
 
 	/** Passes on only what is set, because a default must not replace a stored value. */

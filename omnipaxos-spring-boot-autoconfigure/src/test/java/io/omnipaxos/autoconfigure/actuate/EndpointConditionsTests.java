@@ -24,8 +24,7 @@ class EndpointConditionsTests {
 	@Test
 	void endpointsThatAreOnlyExposedOverJmxExist() {
 		this.shop.withPropertyValues("spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=*")
-			.run((context) -> assertThat(context).hasBean("omniPaxosEndpoint")
-				.hasBean("omniPaxosWorkEndpoint"));
+			.run((context) -> assertThat(context).hasBean("omniPaxosEndpoint").hasBean("omniPaxosWorkEndpoint"));
 	}
 
 	@Test

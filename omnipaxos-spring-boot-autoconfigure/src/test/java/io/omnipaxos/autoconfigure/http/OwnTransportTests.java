@@ -56,9 +56,10 @@ class OwnTransportTests {
 		HttpTransport ownTransport(StreamSecurity security) {
 			URI nowhere = URI.create("http://127.0.0.1:1");
 			Duration second = Duration.ofSeconds(1);
-			return new HttpTransport(new StreamSettings("/omnipaxos/stream", 1 << 20, second, second, second,
-					second, second, second, 100, 1 << 20), security,
-					new NodeAddresses(Map.of(new NodeId(2), nowhere, new NodeId(3), nowhere), null));
+			return new HttpTransport(
+					new StreamSettings("/omnipaxos/stream", 1 << 20, second, second, second, second, second, second,
+							100, 1 << 20),
+					security, new NodeAddresses(Map.of(new NodeId(2), nowhere, new NodeId(3), nowhere), null));
 		}
 
 	}

@@ -55,7 +55,8 @@ class SilentPeerTests {
 
 	private static String streamWithOneFrame() throws FrameException {
 		FrameWriter frames = new FrameWriter(new FrameCodec(FrameFormat.CBOR, 1 << 10));
-		frames.write(new Frame("any", List.of(new Envelope(new NodeId(2), new NodeId(1), 1, new HeartbeatRequest(1, 1)))));
+		frames.write(
+				new Frame("any", List.of(new Envelope(new NodeId(2), new NodeId(1), 1, new HeartbeatRequest(1, 1)))));
 		String frame = new String(frames.take(), StandardCharsets.ISO_8859_1);
 		List<String> lines = new ArrayList<>(List.of("POST /omnipaxos/stream HTTP/1.1", "Host: localhost",
 				"Content-Type: application/cbor", "Transfer-Encoding: chunked"));

@@ -343,7 +343,8 @@ class DurableWorkEndpointTests {
 		start("jmx", "book");
 		awaitStatus("jmx", "WAITING", "waits for an answer");
 
-		assertThat(overJmx("Omnipaxoswork", "find", null, "WAITING", null, "jm", null, null, "1", null, null, null)).contains("id=jmx");
+		assertThat(overJmx("Omnipaxoswork", "find", null, "WAITING", null, "jm", null, null, "1", null, null, null))
+			.contains("id=jmx");
 		assertThat(overJmx("Omnipaxoswork", "change", "answer", "jmx", "approval", true, null, null, null, null, null,
 				null, null))
 			.contains("The workflow has the answer");

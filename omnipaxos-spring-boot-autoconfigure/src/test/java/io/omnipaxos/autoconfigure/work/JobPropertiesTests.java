@@ -126,7 +126,9 @@ class JobPropertiesTests {
 
 	@Test
 	void aTimeoutThatIsNoDurationIsRefusedByItsName() {
-		OmniPaxosWorkProperties properties = new Binder(new MapConfigurationPropertySource(Map.of("omnipaxos.work.timeout.mail.send", "soon"))).bindOrCreate("omnipaxos.work", OmniPaxosWorkProperties.class);
+		OmniPaxosWorkProperties properties = new Binder(
+				new MapConfigurationPropertySource(Map.of("omnipaxos.work.timeout.mail.send", "soon")))
+			.bindOrCreate("omnipaxos.work", OmniPaxosWorkProperties.class);
 
 		assertThatThrownBy(properties::timeouts).hasMessageContaining("omnipaxos.work.timeout.mail.send");
 	}

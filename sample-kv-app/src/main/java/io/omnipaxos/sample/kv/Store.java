@@ -79,8 +79,7 @@ class Store {
 
 	private CompletableFuture<Written> write(KeyValue entry) {
 		try {
-			return this.properties
-				.inTime(this.log.append(entry).thenCompose(this::whenApplied))
+			return this.properties.inTime(this.log.append(entry).thenCompose(this::whenApplied))
 				.thenApply((at) -> new Written(entry.key(), at.isIndexKnown() ? at.index() : null));
 		}
 		catch (IllegalArgumentException ex) {

@@ -101,15 +101,15 @@ public final class FrameCodec {
 
 	private void write(Frame frame, FrameBuffer buffer) {
 		CborWriter out = new CborWriter(buffer);
-			FieldWriter fields = new FieldWriter(out);
-			out.startObject();
-			out.name("log").text(frame.log());
-			out.name("messages").startArray();
-			for (Envelope envelope : frame.messages()) {
-				write(envelope, out, fields);
-			}
-			out.endArray();
-			out.endObject();
+		FieldWriter fields = new FieldWriter(out);
+		out.startObject();
+		out.name("log").text(frame.log());
+		out.name("messages").startArray();
+		for (Envelope envelope : frame.messages()) {
+			write(envelope, out, fields);
+		}
+		out.endArray();
+		out.endObject();
 	}
 
 	private static void write(Envelope envelope, CborWriter out, FieldWriter fields) {

@@ -1,6 +1,5 @@
 /**
- * Messages between nodes in frames of CBOR, and the safe output of text from
- * other nodes.
+ * Messages between nodes in frames of CBOR, and the safe output of text from other nodes.
  * <p>
  * Written by hand, token by token: no data from a peer chooses a class, and nothing uses
  * reflection.

@@ -33,7 +33,10 @@ import tools.jackson.dataformat.cbor.CBORMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Frames keep their format, and later versions may add fields. JSON stands for the same items in CBOR here. */
+/**
+ * Frames keep their format, and later versions may add fields. JSON stands for the same
+ * items in CBOR here.
+ */
 class FrameCodecTests {
 
 	private static final int LIMIT = 1 << 20;
@@ -91,11 +94,10 @@ class FrameCodecTests {
 		Message message = new AcceptDecide(new Ballot(1, 4, 0, new NodeId(1)), 7,
 				MessageSamples.entries().subList(0, 3), 6);
 		Frame frame = new Frame("kv", List.of(new Envelope(new NodeId(1), new NodeId(2), 1, message)));
-		assertThat(asJson(frame))
-			.isEqualTo("""
-					{"log":"kv","messages":[{"from":1,"to":2,"configuration":1,"AcceptDecide":\
-					{"ballot":[1,4,0,1],"from":7,"entries":[[1,4,17,"c2V2ZW50ZWVu",""],[1,4,20,"dHdlbnR5"]],\
-					"decidedIndex":6}}]}""");
+		assertThat(asJson(frame)).isEqualTo("""
+				{"log":"kv","messages":[{"from":1,"to":2,"configuration":1,"AcceptDecide":\
+				{"ballot":[1,4,0,1],"from":7,"entries":[[1,4,17,"c2V2ZW50ZWVu",""],[1,4,20,"dHdlbnR5"]],\
+				"decidedIndex":6}}]}""");
 	}
 
 	@Test
@@ -114,8 +116,7 @@ class FrameCodecTests {
 
 		String json = asJson(new Frame("kv", List.of(MessageSamples.envelope(request))));
 
-		assertThat(json)
-			.contains("\"BarrierRequest\":{\"ballot\":[1,2,3,4],\"session\":5,\"id\":6}");
+		assertThat(json).contains("\"BarrierRequest\":{\"ballot\":[1,2,3,4],\"session\":5,\"id\":6}");
 	}
 
 	@Test
@@ -194,7 +195,8 @@ class FrameCodecTests {
 	}
 
 	private static String asJson(Frame frame) throws FrameException {
-		return JsonMapper.shared().writeValueAsString(CBOR.readTree(new FrameCodec(FrameFormat.CBOR, LIMIT).encode(frame)));
+		return JsonMapper.shared()
+			.writeValueAsString(CBOR.readTree(new FrameCodec(FrameFormat.CBOR, LIMIT).encode(frame)));
 	}
 
 	private static byte[] asCbor(String json) {

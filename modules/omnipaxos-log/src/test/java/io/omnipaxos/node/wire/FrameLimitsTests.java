@@ -78,8 +78,7 @@ class FrameLimitsTests {
 
 	private static Frame decode(Consumer<JsonGenerator> content) throws FrameException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (JsonGenerator out = new CBORFactory()
-			.createGenerator(ObjectWriteContext.empty(), bytes)) {
+		try (JsonGenerator out = new CBORFactory().createGenerator(ObjectWriteContext.empty(), bytes)) {
 			out.writeStartObject();
 			out.writeStringProperty("log", "kv");
 			content.accept(out);

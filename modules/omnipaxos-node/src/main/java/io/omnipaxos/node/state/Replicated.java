@@ -205,8 +205,7 @@ public interface Replicated<S> {
 	}
 
 	/** Same as {@link #watchEvents(Class, String, Watcher)}, with options. */
-	<E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher,
-			FollowOptions options);
+	<E> Subscription watchEvents(Class<E> type, @Nullable String position, Watcher<E> watcher, FollowOptions options);
 
 	/**
 	 * Returns the position from which a {@linkplain #watchEvents(Class, String, Watcher)

@@ -135,8 +135,8 @@ public final class StreamEntrance {
 		}
 	}
 
-	private SecretLock.@Nullable Opened enter(StreamOpening opening, StreamStep step,
-			PeerRequest request) throws StreamRefusedException {
+	private SecretLock.@Nullable Opened enter(StreamOpening opening, StreamStep step, PeerRequest request)
+			throws StreamRefusedException {
 		try {
 			return (this.secret != null) ? this.secret.enter(opening, step, request::header) : null;
 		}
@@ -170,7 +170,8 @@ public final class StreamEntrance {
 	}
 
 	private static void checkContentType(@Nullable String contentType) throws StreamRefusedException {
-		if (contentType != null && !contentType.split(";", 2)[0].strip().equalsIgnoreCase(FrameFormat.CBOR.mediaType())) {
+		if (contentType != null
+				&& !contentType.split(";", 2)[0].strip().equalsIgnoreCase(FrameFormat.CBOR.mediaType())) {
 			throw new StreamRefusedException(415, "This is not the content type of a peer stream",
 					"Send 'application/cbor'.");
 		}

@@ -124,8 +124,8 @@ public final class SecretLock {
 	 * @throws StreamRefusedException if the secret is not proven, or there is no such
 	 * challenge
 	 */
-	public synchronized Opened enter(StreamOpening opening, StreamStep step,
-			Function<String, @Nullable String> headers) throws StreamRefusedException {
+	public synchronized Opened enter(StreamOpening opening, StreamStep step, Function<String, @Nullable String> headers)
+			throws StreamRefusedException {
 		StreamHandshake handshake = StreamHandshake.read(opening, headers);
 		Map<String, Asked> ofPeer = this.asked.getOrDefault(opening.from(), Map.of());
 		Asked open = ofPeer.get(handshake.nonce());
@@ -179,10 +179,8 @@ public final class SecretLock {
 		 * Checks that a request comes from the same sender.
 		 * @throws StreamRefusedException if it does not prove that
 		 */
-		public void check(StreamStep step, Function<String, @Nullable String> headers)
-				throws StreamRefusedException {
-			if (!this.secret.isProven(this.handshake.step(step, this.challenge, this.storageId),
-					proof(headers))) {
+		public void check(StreamStep step, Function<String, @Nullable String> headers) throws StreamRefusedException {
+			if (!this.secret.isProven(this.handshake.step(step, this.challenge, this.storageId), proof(headers))) {
 				throw notOpen();
 			}
 		}

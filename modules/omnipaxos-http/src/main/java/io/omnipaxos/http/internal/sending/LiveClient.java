@@ -8,7 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An HTTP client that is replaced when its selector thread has ended, as after an
- * {@link OutOfMemoryError}. The JDK starts no other, so all later requests would fail. Thread-safe.
+ * {@link OutOfMemoryError}. The JDK starts no other, so all later requests would fail.
+ * Thread-safe.
  */
 final class LiveClient implements Supplier<HttpClient> {
 

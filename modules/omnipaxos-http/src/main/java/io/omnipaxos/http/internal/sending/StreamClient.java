@@ -257,8 +257,8 @@ public final class StreamClient {
 			HttpRequest.Builder request = request().header("Content-Type", FrameFormat.CBOR.mediaType());
 			if (this.secret != null) {
 				request.setHeader(StreamHandshake.CHALLENGE, answer.challenge());
-				this.handshake.write(request, this.secret
-					.prove(this.handshake.step(step, answer.challenge(), answer.storageId())));
+				this.handshake.write(request,
+						this.secret.prove(this.handshake.step(step, answer.challenge(), answer.storageId())));
 			}
 			return request;
 		}

@@ -87,9 +87,8 @@ public final class MemberChanges {
 	 * @param fixedVoters why the voters never change, or {@code null} if they may
 	 */
 	public MemberChanges(OmniPaxosConfig config, StorageFactory storage, Map<String, Replica> replicas,
-			Set<String> dropped, Transport transport, PeerExchange exchange,
-			TransportPeers transportPeers, PeerStorageIds remembered, @Nullable VoterRules rules,
-			@Nullable String fixedVoters) {
+			Set<String> dropped, Transport transport, PeerExchange exchange, TransportPeers transportPeers,
+			PeerStorageIds remembered, @Nullable VoterRules rules, @Nullable String fixedVoters) {
 		this.fixedVoters = fixedVoters;
 		NodeId self = config.server().pid();
 		String storageId = storage.storageId();
@@ -106,8 +105,7 @@ public final class MemberChanges {
 		boolean fixedIds = rules == null && fixedVoters == null;
 		this.forgottenVotes = new ForgottenVotes(config, inMemory && fixedIds, this.lostWrites, this.context);
 		String disk = (inMemory || storageId.isEmpty() || fixedVoters != null) ? null : storageId;
-		this.olderCopies = new OlderCopies(disk, exchange, this.forgottenVotes, this.lostWrites,
-				this.context);
+		this.olderCopies = new OlderCopies(disk, exchange, this.forgottenVotes, this.lostWrites, this.context);
 		this.names = (rules != null && disk != null && !replicas.isEmpty()) ? new VoterNames(storage, this.context)
 				: null;
 		this.chosen = (rules != null && !replicas.isEmpty()) ? new ChosenVoters(rules, this::isAtWork, this.context)

@@ -53,7 +53,9 @@ final class OlderCopies {
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
 	/**
-	 * The number of periods in which a peer may answer the logs and none of these questions. It may only be slow, but one that can't answer must not stop the cluster.
+	 * The number of periods in which a peer may answer the logs and none of these
+	 * questions. It may only be slow, but one that can't answer must not stop the
+	 * cluster.
 	 */
 	private static final int OVERDUE = 75;
 
@@ -81,8 +83,8 @@ final class OlderCopies {
 	 * @param storageId identity of this node's disk, or {@code null} if it has none, and
 	 * only remembers those of others
 	 */
-	OlderCopies(@Nullable String storageId, PeerExchange exchange, ForgottenVotes votes,
-			LostWrites lostWrites, ChangeContext context) {
+	OlderCopies(@Nullable String storageId, PeerExchange exchange, ForgottenVotes votes, LostWrites lostWrites,
+			ChangeContext context) {
 		this.storageId = storageId;
 		this.exchange = exchange;
 		this.votes = votes;

@@ -17,7 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Asks the other voters whether they can do without this node, and answers theirs. Each
- * catches up and scrubs its storage once for a round, and is asked until it has. Nodes without repair do not answer.
+ * catches up and scrubs its storage once for a round, and is asked until it has. Nodes
+ * without repair do not answer.
  */
 final class Witnesses {
 
