@@ -212,13 +212,18 @@ final class ConsoleServlet extends HttpServlet {
 
 	private @Nullable WebEndpointResponse<?> ask(String operation, Wish wish, SecurityContext visitor) {
 		return switch (operation) {
-			case "drain" -> this.endpoint.change(visitor, null, null, wish.node(), null, null, null);
-			case "take-back" -> this.endpoint.change(visitor, null, null, null, wish.node(), null, null);
-			case "add" -> this.endpoint.change(visitor, null, null, null, null, newcomer(wish), null);
-			case "remove" -> this.endpoint.change(visitor, null, null, null, null, null, text(wish.node()));
+			case "drain" -> change(visitor, wish.node(), null, null, null);
+			case "take-back" -> change(visitor, null, wish.node(), null, null);
+			case "add" -> change(visitor, null, null, newcomer(wish), null);
+			case "remove" -> change(visitor, null, null, null, text(wish.node()));
 			default ->
 				this.endpoint.operate(visitor, wish.log(), operation, wish.node(), wish.index(), wish.listener());
 		};
+	}
+
+	private WebEndpointResponse<?> change(SecurityContext visitor, @Nullable Long drain, @Nullable Long takeBack,
+			@Nullable String add, @Nullable String remove) {
+		return this.endpoint.change(visitor, null, null, drain, takeBack, add, remove, null, null, null);
 	}
 
 	/** A node that is already known needs no address. */

@@ -173,8 +173,8 @@ class ActuatorAutoConfigurationTests {
 			.build();
 		OmniPaxosEndpoint endpoint = new OmniPaxosEndpoint(node, Duration.ofMillis(10));
 
-		assertThat(Stream.of(endpoint.change(SecurityContext.NONE, null, null, null, null, "4", null),
-				endpoint.change(SecurityContext.NONE, null, null, 1L, null, null, null),
+		assertThat(Stream.of(endpoint.change(SecurityContext.NONE, null, null, null, null, "4", null, null, null, null),
+				endpoint.change(SecurityContext.NONE, null, null, 1L, null, null, null, null, null, null),
 				endpoint.operate(SecurityContext.NONE, "words", "lead", 1L, null)))
 			.allSatisfy((answer) -> assertThat(answer.getStatus()).isEqualTo(503))
 			.allSatisfy((answer) -> assertThat(answer.getBody()).asString()
