@@ -144,7 +144,7 @@ final class ValueShape extends Shape {
 	private static Locale localeOf(String text) {
 		int variant = text.lastIndexOf('/');
 		int country = text.lastIndexOf('/', variant - 1);
-		return (variant < 0) ? Locale.forLanguageTag(text) : new Locale(text.substring(0, country),
+		return (variant < 0) ? Locale.forLanguageTag(text) : Locale.of(text.substring(0, country),
 				text.substring(country + 1, variant), text.substring(variant + 1));
 	}
 

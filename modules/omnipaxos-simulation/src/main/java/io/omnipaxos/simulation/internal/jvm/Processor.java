@@ -270,7 +270,7 @@ public final class Processor extends Surroundings {
 		List<Turn> free = new ArrayList<>(this.unblocked);
 		this.unblocked.removeAll(free);
 		free.sort(Comparator.comparingLong((turn) -> this.threads.containsKey(turn.continuation())
-				? this.threads.get(turn.continuation()).getId() : 0));
+				? this.threads.get(turn.continuation()).threadId() : 0));
 		this.ready.addAll(free);
 	}
 

@@ -3,6 +3,7 @@ package io.omnipaxos.work.internal.method;
 import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class Release {
 			}
 			long sum = 0;
 			for (String root : roots) {
-				URL place = new URL(root);
+				URL place = new URI(root).toURL();
 				sum += "file".equals(place.getProtocol()) ? ofDirectory(new File(place.toURI()), "") : ofJar(place);
 			}
 			return sum;

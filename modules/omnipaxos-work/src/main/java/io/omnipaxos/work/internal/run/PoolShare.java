@@ -35,7 +35,7 @@ public final class PoolShare {
 	/** The time between two samples. */
 	public static final Duration INTERVAL = Duration.ofMillis(50);
 
-	/** Each stack stops its thread, or on JDK 17 all threads. */
+	/** Each stack stops its thread. */
 	private static final int STACKS_PER_KIND = 8;
 
 	/** How far a sample moves a weight. It smooths steps that only query at times. */
