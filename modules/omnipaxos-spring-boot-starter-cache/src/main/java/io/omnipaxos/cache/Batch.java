@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.cache.CallEvictions.Eviction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The evictions and puts of one call that changes many keys outside of a transaction.
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Batch {
 
-	private static final ThreadLocal<@Nullable Batch> CURRENT = new ThreadLocal<>();
+	private static final ScopedValue<Batch> CURRENT = ScopedValue.newInstance();
 
 	private final Evictions cluster;
 
@@ -26,25 +25,22 @@ final class Batch {
 
 	/** Makes changes, and returns when they hold on all instances. */
 	static void run(Evictions cluster, Runnable changes) {
-		Batch outer = CURRENT.get();
 		Batch batch = new Batch(cluster);
-		CURRENT.set(batch);
 		try {
-			changes.run();
+			ScopedValue.where(CURRENT, batch).run(changes);
 		}
 		finally {
-			CURRENT.set(outer);
 			batch.send();
 		}
 	}
 
 	/** Sends an eviction with the batch of this thread, or else alone. */
 	static void add(Eviction eviction) {
-		Batch batch = CURRENT.get();
-		if (batch == null) {
+		if (!CURRENT.isBound()) {
 			eviction.send();
 			return;
 		}
+		Batch batch = CURRENT.get();
 		batch.evictions.add(eviction);
 		// A value is only kept if the index of its eviction is known.
 		if (batch.evictions.size() == Evictions.SLOTS_PER_COMMAND) {
@@ -54,9 +50,8 @@ final class Batch {
 
 	/** Does the same for puts. */
 	static void add(Evictions cluster, List<Put> puts) {
-		Batch batch = CURRENT.get();
-		if (batch != null) {
-			batch.puts.addAll(puts);
+		if (CURRENT.isBound()) {
+			CURRENT.get().puts.addAll(puts);
 		}
 		else {
 			cluster.announce(puts);

@@ -36,7 +36,7 @@ import org.springframework.core.Ordered;
  */
 final class CallEvictions {
 
-	private static final ThreadLocal<@Nullable CallEvictions> CURRENT = new ThreadLocal<>();
+	private static final ScopedValue<CallEvictions> CURRENT = ScopedValue.newInstance();
 
 	private final MethodInvocation invocation;
 
@@ -83,7 +83,7 @@ final class CallEvictions {
 	/** Returns those of a call whose caches Spring is resolving, if it is advised. */
 	@SuppressWarnings("ReferenceEquality")
 	static @Nullable CallEvictions of(CacheOperationInvocationContext<?> call) {
-		CallEvictions current = CURRENT.get();
+		CallEvictions current = CURRENT.isBound() ? CURRENT.get() : null;
 		return (current != null && current.invocation.getThis() == call.getTarget()
 				&& BridgeMethodResolver.findBridgedMethod(current.invocation.getMethod()).equals(call.getMethod()))
 						? current : null;
@@ -127,16 +127,13 @@ final class CallEvictions {
 	}
 
 	private @Nullable Object proceed() throws Throwable {
-		CallEvictions outer = CURRENT.get();
-		CURRENT.set(this);
 		boolean delayed = false;
 		try {
-			Object result = this.invocation.proceed();
+			Object result = ScopedValue.where(CURRENT, this).call(this.invocation::proceed);
 			delayed = this.asynchronous;
 			return delayed ? DelayedResult.of(result, this::evicted) : result;
 		}
 		finally {
-			CURRENT.set(outer);
 			if (!delayed) {
 				send(end());
 			}

@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class TransactionalCall {
 
-	private static final ThreadLocal<@Nullable TransactionalCall> CURRENT = new ThreadLocal<>();
+	private static final ScopedValue<TransactionalCall> CURRENT = ScopedValue.newInstance();
 
 	private final Method method;
 
@@ -28,14 +28,11 @@ final class TransactionalCall {
 
 	/** Is the advice that must run outside of Spring's for transactions. */
 	static @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		TransactionalCall outer = CURRENT.get();
 		TransactionalCall call = new TransactionalCall(invocation.getMethod());
-		CURRENT.set(call);
 		try {
-			return invocation.proceed();
+			return ScopedValue.where(CURRENT, call).call(invocation::proceed);
 		}
 		finally {
-			CURRENT.set(outer);
 			call.waits.forEach(Runnable::run);
 		}
 	}
@@ -45,10 +42,9 @@ final class TransactionalCall {
 	 * method has begun it: Spring names it after that method. Otherwise, waits now.
 	 */
 	static void afterRelease(Runnable wait) {
-		TransactionalCall call = CURRENT.get();
 		String transaction = TransactionSynchronizationManager.getCurrentTransactionName();
-		if (call != null && transaction != null && transaction.endsWith("." + call.method.getName())) {
-			call.waits.add(wait);
+		if (CURRENT.isBound() && transaction != null && transaction.endsWith("." + CURRENT.get().method.getName())) {
+			CURRENT.get().waits.add(wait);
 		}
 		else {
 			wait.run();

@@ -42,8 +42,8 @@ public final class OuterAdvice {
 
 	private static final Logger logger = LoggerFactory.getLogger(OuterAdvice.class);
 
-	@SuppressWarnings("ThreadLocalUsage")
-	private final ThreadLocal<@Nullable Call> current = new ThreadLocal<>();
+	/** Empty while the method itself runs. */
+	private final ScopedValue<Optional<Call>> current = ScopedValue.newInstance();
 
 	private final AnnotatedMethod found;
 
@@ -142,9 +142,7 @@ public final class OuterAdvice {
 	public @Nullable Object call(Callable<@Nullable Object> proxy, Transaction transaction,
 			UnaryOperator<Exception> swallowed) throws Exception {
 		Call call = new Call(transaction);
-		this.current.set(call);
-		try {
-			Object result = proxy.call();
+		Object result = ScopedValue.where(this.current, Optional.of(call)).call(proxy::call);
 			if (call.failure != null) {
 				throw swallowed.apply(asException(call.failure));
 			}
@@ -152,10 +150,6 @@ public final class OuterAdvice {
 				warnOfBypass();
 			}
 			return result;
-		}
-		finally {
-			this.current.remove();
-		}
 	}
 
 	/**
@@ -218,23 +212,19 @@ public final class OuterAdvice {
 
 		@Override
 		public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-			Call call = OuterAdvice.this.current.get();
+			Call call = OuterAdvice.this.current.orElse(Optional.empty()).orElse(null);
 			if (call == null) {
 				return invocation.proceed();
 			}
-			// The method may call itself through its proxy.
-			OuterAdvice.this.current.remove();
 			call.proceeded = true;
 			call.failure = null;
 			try {
-				return call.transaction.run(() -> proceed((ProxyMethodInvocation) invocation));
+				// The method may call itself through its proxy.
+				return ScopedValue.where(OuterAdvice.this.current, Optional.empty()).call(() -> call.transaction.run(() -> proceed((ProxyMethodInvocation) invocation)));
 			}
 			catch (Throwable ex) {
 				call.failure = ex;
 				throw ex;
-			}
-			finally {
-				OuterAdvice.this.current.set(call);
 			}
 		}
 

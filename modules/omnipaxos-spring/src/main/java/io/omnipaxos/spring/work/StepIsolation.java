@@ -31,7 +31,7 @@ import org.springframework.util.ClassUtils;
  */
 final class StepIsolation {
 
-	private static final ThreadLocal<@Nullable StepIsolation> CURRENT = new ThreadLocal<>();
+	private static final ScopedValue<StepIsolation> CURRENT = ScopedValue.newInstance();
 
 	private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
 			TransactionDefinition.PROPAGATION_SUPPORTS, TransactionDefinition.PROPAGATION_MANDATORY,
@@ -108,18 +108,14 @@ final class StepIsolation {
 		this.actual = (this.level != TransactionDefinition.ISOLATION_DEFAULT) ? this.level : usual.getAsInt();
 		this.resource = TransactionSynchronizationManager.getResource(this.dataSource);
 		this.raised = null;
-		CURRENT.set(this);
 		try {
-			String result = step.call();
+			String result = ScopedValue.where(CURRENT, this).call(step::call);
 			checkNotRaised();
 			return result;
 		}
 		catch (Exception ex) {
 			checkNotRaised();
 			throw ex;
-		}
-		finally {
-			CURRENT.remove();
 		}
 	}
 
@@ -174,11 +170,8 @@ final class StepIsolation {
 		@Override
 		public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> targetClass) {
 			TransactionAttribute declared = this.source.getTransactionAttribute(method, targetClass);
-			if (declared != null && declared.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT) {
-				StepIsolation step = CURRENT.get();
-				if (step != null) {
-					step.enter(method, declared);
-				}
+			if (declared != null && declared.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT && CURRENT.isBound()) {
+				CURRENT.get().enter(method, declared);
 			}
 			return declared;
 		}
