@@ -17,21 +17,16 @@ final class EntryMapper<T> {
 	}
 
 	LogEntry<T> map(LogEntry<Payload> entry) {
-		if (entry instanceof LogEntry.Decided<Payload> decided) {
-			return new LogEntry.Decided<>(decided.index(), decode(decided.value()));
-		}
-		if (entry instanceof LogEntry.Undecided<Payload> undecided) {
-			return new LogEntry.Undecided<>(undecided.index(), decode(undecided.value()));
-		}
-		if (entry instanceof LogEntry.Trimmed<Payload> trimmed) {
-			return new LogEntry.Trimmed<>(trimmed.index());
-		}
-		if (entry instanceof LogEntry.Snapshotted<Payload> snapshotted) {
-			return new LogEntry.Snapshotted<>(snapshotted.base(), snapshotted.index(),
-					decodeSnapshot((Payload) snapshotted.snapshot()));
-		}
-		LogEntry.StopSign<Payload> stopSign = (LogEntry.StopSign<Payload>) entry;
-		return new LogEntry.StopSign<>(stopSign.index(), stopSign.next(), stopSign.metadata(), stopSign.decided());
+		return switch (entry) {
+			case LogEntry.Decided<Payload> decided -> new LogEntry.Decided<>(decided.index(), decode(decided.value()));
+			case LogEntry.Undecided<Payload> undecided ->
+				new LogEntry.Undecided<>(undecided.index(), decode(undecided.value()));
+			case LogEntry.Trimmed<Payload> trimmed -> new LogEntry.Trimmed<>(trimmed.index());
+			case LogEntry.Snapshotted<Payload> snapshotted -> new LogEntry.Snapshotted<>(snapshotted.base(),
+					snapshotted.index(), decodeSnapshot((Payload) snapshotted.snapshot()));
+			case LogEntry.StopSign<Payload> stopSign ->
+				new LogEntry.StopSign<>(stopSign.index(), stopSign.next(), stopSign.metadata(), stopSign.decided());
+		};
 	}
 
 	private T decode(Payload payload) {

@@ -125,21 +125,15 @@ final class EntryPages {
 	}
 
 	private <T> Row row(String log, LogEntry<T> entry) {
-		if (entry instanceof LogEntry.Decided<T> decided) {
-			return new Row(decided.index(), "value", text(log, decided.value()));
-		}
-		if (entry instanceof LogEntry.Undecided<T> undecided) {
-			return new Row(undecided.index(), "value", text(log, undecided.value()));
-		}
-		// The log was compacted meanwhile.
-		if (entry instanceof LogEntry.Trimmed<T> trimmed) {
-			return new Row(trimmed.index() - 1, "gone", TRIMMED);
-		}
-		if (entry instanceof LogEntry.Snapshotted<T> snapshotted) {
-			return new Row(snapshotted.index() - 1, "gone", SNAPSHOTTED);
-		}
-		LogEntry.StopSign<T> stopSign = (LogEntry.StopSign<T>) entry;
-		return new Row(stopSign.index(), "end", "A configuration ends; the next is " + stopSign.next());
+		return switch (entry) {
+			case LogEntry.Decided<T> decided -> new Row(decided.index(), "value", text(log, decided.value()));
+			case LogEntry.Undecided<T> undecided -> new Row(undecided.index(), "value", text(log, undecided.value()));
+			// The log was compacted meanwhile.
+			case LogEntry.Trimmed<T> trimmed -> new Row(trimmed.index() - 1, "gone", TRIMMED);
+			case LogEntry.Snapshotted<T> snapshotted -> new Row(snapshotted.index() - 1, "gone", SNAPSHOTTED);
+			case LogEntry.StopSign<T> stopSign ->
+				new Row(stopSign.index(), "end", "A configuration ends; the next is " + stopSign.next());
+		};
 	}
 
 	/** Shown as it is stored, which is JSON unless the application has its own codec. */

@@ -46,17 +46,20 @@ record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boo
 
 	/** Returns the event for an element of the log, which is empty if it is hidden. */
 	byte[] eventOf(LogEntry<Object> entry, String position, EventFormat format) {
-		if (entry instanceof LogEntry.Decided<Object> decided) {
-			Object value = shown(decided.value(), this.steps);
-			return (value != null) ? format.event("change", value, position) : EventFormat.NOTHING;
-		}
-		if (entry instanceof LogEntry.Snapshotted<Object> snapshotted) {
-			Object shown = this.showsSnapshot ? shown(snapshotted.snapshot(), this.snapshotSteps) : null;
-			return (shown != null) ? format.event("snapshot", shown, position)
-					: EventFormat.gap(snapshotted.index(), position);
-		}
-		return (entry instanceof LogEntry.Trimmed<Object> trimmed) ? EventFormat.gap(trimmed.index(), position)
-				: EventFormat.NOTHING;
+		return switch (entry) {
+			case LogEntry.Decided<Object> decided -> {
+				Object value = shown(decided.value(), this.steps);
+				yield (value != null) ? format.event("change", value, position) : EventFormat.NOTHING;
+			}
+			case LogEntry.Snapshotted<Object> snapshotted -> {
+				Object shown = this.showsSnapshot ? shown(snapshotted.snapshot(), this.snapshotSteps) : null;
+				yield (shown != null) ? format.event("snapshot", shown, position)
+						: EventFormat.gap(snapshotted.index(), position);
+			}
+			case LogEntry.Trimmed<Object> trimmed -> EventFormat.gap(trimmed.index(), position);
+			case LogEntry.Undecided<Object> undecided -> EventFormat.NOTHING;
+			case LogEntry.StopSign<Object> stopSign -> EventFormat.NOTHING;
+		};
 	}
 
 	private static @Nullable Object shown(Object whole, List<Step> steps) {

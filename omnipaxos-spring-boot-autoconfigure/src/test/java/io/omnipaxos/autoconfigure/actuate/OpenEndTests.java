@@ -69,7 +69,8 @@ class OpenEndTests {
 		this.lost = (message) -> message.message() instanceof Propose proposed
 				&& proposed.entries().stream().anyMatch(OpenEndTests::endsTheConfiguration);
 
-		WebEndpointResponse<?> asked = this.endpoint.change(SecurityContext.NONE, 2, "1,2,3", null, null, null, null, null, null, null);
+		WebEndpointResponse<?> asked = this.endpoint.change(SecurityContext.NONE, 2, "1,2,3", null, null, null, null,
+				null, null, null);
 		assertThat(asked.getStatus()).isEqualTo(503);
 		assertThat(asked.getBody()).asString().contains("may still end for " + NEXT, "cancel it with DELETE");
 		assertThat(this.endpoint.omniPaxos().mayGoOnIn()).isEqualTo(NEXT.toString());

@@ -90,23 +90,13 @@ class LogController {
 
 		static LogLine of(LogEntry<KeyValue> element) {
 			String kind = element.getClass().getSimpleName().toLowerCase(Locale.ROOT);
-			if (element instanceof LogEntry.Decided<KeyValue> decided) {
-				return new LogLine(decided.index(), kind, decided.value());
-			}
-			if (element instanceof LogEntry.Undecided<KeyValue> undecided) {
-				return new LogLine(undecided.index(), kind, undecided.value());
-			}
-			return new LogLine(indexOf(element), kind, null);
-		}
-
-		private static long indexOf(LogEntry<KeyValue> element) {
-			if (element instanceof LogEntry.Snapshotted<KeyValue> snapshotted) {
-				return snapshotted.index();
-			}
-			if (element instanceof LogEntry.Trimmed<KeyValue> trimmed) {
-				return trimmed.index();
-			}
-			return ((LogEntry.StopSign<KeyValue>) element).index();
+			return switch (element) {
+				case LogEntry.Decided<KeyValue> decided -> new LogLine(decided.index(), kind, decided.value());
+				case LogEntry.Undecided<KeyValue> undecided -> new LogLine(undecided.index(), kind, undecided.value());
+				case LogEntry.Snapshotted<KeyValue> snapshotted -> new LogLine(snapshotted.index(), kind, null);
+				case LogEntry.Trimmed<KeyValue> trimmed -> new LogLine(trimmed.index(), kind, null);
+				case LogEntry.StopSign<KeyValue> stopSign -> new LogLine(stopSign.index(), kind, null);
+			};
 		}
 
 	}

@@ -102,22 +102,24 @@ public final class MemoryStorage implements Storage {
 			if (!draft.apply(op)) {
 				continue;
 			}
-			if (op instanceof StorageOp.Append append) {
-				entries = entries.append(append.from(), append.entries());
-			}
-			else if (op instanceof StorageOp.Trim trim) {
-				entries = entries.dropBefore(Math.max(trim.index(), before.older().end()));
-				unneeded.add(snapshot);
-				snapshot = NO_SNAPSHOT;
-			}
-			else if (op instanceof StorageOp.StageSnapshot stage) {
-				staging = staging.with(stage, this.places, unneeded);
-			}
-			else if (op instanceof StorageOp.InstallSnapshot install) {
-				entries = entries.dropBefore(Math.max(install.id().index(), before.older().end()));
-				unneeded.add(snapshot);
-				snapshot = SnapshotData.of(staging.pieces());
-				staging = Staging.NOTHING;
+			switch (op) {
+				case StorageOp.Append append -> entries = entries.append(append.from(), append.entries());
+				case StorageOp.Trim trim -> {
+					entries = entries.dropBefore(Math.max(trim.index(), before.older().end()));
+					unneeded.add(snapshot);
+					snapshot = NO_SNAPSHOT;
+				}
+				case StorageOp.StageSnapshot stage -> staging = staging.with(stage, this.places, unneeded);
+				case StorageOp.InstallSnapshot install -> {
+					entries = entries.dropBefore(Math.max(install.id().index(), before.older().end()));
+					unneeded.add(snapshot);
+					snapshot = SnapshotData.of(staging.pieces());
+					staging = Staging.NOTHING;
+				}
+				case StorageOp.StartSession _, StorageOp.SetPromise _, StorageOp.SetAcceptedRound _,
+						StorageOp.SetDecided _ -> {
+					// These only change the state, which the draft has.
+				}
 			}
 		}
 		if (draft.staged() == null && staging.id() != null) {

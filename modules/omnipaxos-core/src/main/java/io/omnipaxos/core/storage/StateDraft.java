@@ -62,30 +62,22 @@ public final class StateDraft {
 	 * decided, or install a snapshot that was not staged
 	 */
 	public boolean apply(StorageOp op) {
-		if (op instanceof StorageOp.Append append) {
-			append(append);
-		}
-		else if (op instanceof StorageOp.SetDecided decided) {
-			decide(decided);
-		}
-		else if (op instanceof StorageOp.SetPromise promise) {
-			this.promise = promise.promise();
-		}
-		else if (op instanceof StorageOp.SetAcceptedRound round) {
-			this.acceptedRound = round.acceptedRound();
-		}
-		else if (op instanceof StorageOp.StartSession start) {
-			this.session = start.session();
-			this.configuration = start.configuration();
-		}
-		else if (op instanceof StorageOp.Trim trim) {
-			return trim(trim);
-		}
-		else if (op instanceof StorageOp.StageSnapshot stage) {
-			stage(stage);
-		}
-		else if (op instanceof StorageOp.InstallSnapshot install) {
-			return install(install);
+		switch (op) {
+			case StorageOp.Append append -> append(append);
+			case StorageOp.SetDecided decided -> decide(decided);
+			case StorageOp.SetPromise promise -> this.promise = promise.promise();
+			case StorageOp.SetAcceptedRound round -> this.acceptedRound = round.acceptedRound();
+			case StorageOp.StartSession start -> {
+				this.session = start.session();
+				this.configuration = start.configuration();
+			}
+			case StorageOp.Trim trim -> {
+				return trim(trim);
+			}
+			case StorageOp.StageSnapshot stage -> stage(stage);
+			case StorageOp.InstallSnapshot install -> {
+				return install(install);
+			}
 		}
 		return true;
 	}

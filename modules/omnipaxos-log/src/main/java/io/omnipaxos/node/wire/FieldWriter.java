@@ -146,11 +146,9 @@ final class FieldWriter implements Fields {
 	}
 
 	private void writeContent(Entry entry) {
-		if (entry instanceof Entry.Command command) {
-			this.out.bytes(command.payload().array());
-		}
-		else if (entry instanceof Entry.StopSign stopSign) {
-			writeContent(stopSign);
+		switch (entry) {
+			case Entry.Command command -> this.out.bytes(command.payload().array());
+			case Entry.StopSign stopSign -> writeContent(stopSign);
 		}
 	}
 

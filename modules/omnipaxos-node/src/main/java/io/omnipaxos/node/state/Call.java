@@ -92,18 +92,11 @@ final class Call<R extends @Nullable Object> extends CompletableFuture<R> implem
 	@SuppressWarnings("unchecked")
 	void tell(CommandTypes<?> types) {
 		try {
-			Answer given = this.answer;
-			if (given instanceof Answer.Given value) {
-				complete((R) value.value());
-			}
-			else if (given instanceof Answer.Stored stored) {
-				complete((R) Objects.requireNonNull(this.type).read(stored));
-			}
-			else if (given instanceof Answer.StoredException failure) {
-				completeExceptionally(types.exception(failure));
-			}
-			else {
-				completeExceptionally(((Answer.Thrown) Objects.requireNonNull(given)).exception());
+			switch (Objects.requireNonNull(this.answer)) {
+				case Answer.Given value -> complete((R) value.value());
+				case Answer.Stored stored -> complete((R) Objects.requireNonNull(this.type).read(stored));
+				case Answer.StoredException failure -> completeExceptionally(types.exception(failure));
+				case Answer.Thrown thrown -> completeExceptionally(thrown.exception());
 			}
 		}
 		// Others wait for their answers, and may get them.

@@ -204,38 +204,27 @@ final class StateMachine<S> {
 	synchronized @Nullable Answer apply(long index, StateEntry entry) {
 		Answer answer = null;
 		this.news |= !(entry instanceof Submission || entry instanceof Due);
-		if (entry instanceof Submission submission) {
-			Answered answered = submitted(index, submission);
-			this.answers.keep(submission.origin(), submission.command(), answered.kept());
-			answer = answered.told();
-		}
-		else if (entry instanceof KeepAnswers order) {
-			this.answers.limit(order.requests());
-			answer = Answer.Given.NOTHING;
-		}
-		else if (entry instanceof TimeReset order) {
-			answer = resetTime(order);
-		}
-		else if (entry instanceof Later order) {
-			answer = later(index, order);
-		}
-		else if (entry instanceof Cancel order) {
-			answer = cancel(order);
-		}
-		else if (entry instanceof Due due) {
-			answer = due(index, due);
-		}
-		else if (entry instanceof Need need) {
-			answer = need(need);
-		}
-		else if (entry instanceof Pause pause) {
-			this.open.pause(pause.effect(), pause.paused());
-		}
-		else if (entry instanceof Closed closed) {
-			answer = closed(index, closed);
-		}
-		else if (entry instanceof DropPending) {
-			dropPending();
+		switch (entry) {
+			case Submission submission -> {
+				Answered answered = submitted(index, submission);
+				this.answers.keep(submission.origin(), submission.command(), answered.kept());
+				answer = answered.told();
+			}
+			case KeepAnswers order -> {
+				this.answers.limit(order.requests());
+				answer = Answer.Given.NOTHING;
+			}
+			case TimeReset order -> answer = resetTime(order);
+			case Later order -> answer = later(index, order);
+			case Cancel order -> answer = cancel(order);
+			case Due due -> answer = due(index, due);
+			case Need need -> answer = need(need);
+			case Pause pause -> this.open.pause(pause.effect(), pause.paused());
+			case Closed closed -> answer = closed(index, closed);
+			case DropPending _ -> dropPending();
+			case StateEntry.Comparison _, StateEntry.Holding _, StateEntry.Note _ -> {
+				// These leave the state as it is.
+			}
 		}
 		this.next = index + 1;
 		return answer;

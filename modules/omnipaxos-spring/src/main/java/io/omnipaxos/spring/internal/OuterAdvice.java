@@ -143,13 +143,13 @@ public final class OuterAdvice {
 			UnaryOperator<Exception> swallowed) throws Exception {
 		Call call = new Call(transaction);
 		Object result = ScopedValue.where(this.current, Optional.of(call)).call(proxy::call);
-			if (call.failure != null) {
-				throw swallowed.apply(asException(call.failure));
-			}
-			if (!call.proceeded) {
-				warnOfBypass();
-			}
-			return result;
+		if (call.failure != null) {
+			throw swallowed.apply(asException(call.failure));
+		}
+		if (!call.proceeded) {
+			warnOfBypass();
+		}
+		return result;
 	}
 
 	/**
@@ -220,7 +220,8 @@ public final class OuterAdvice {
 			call.failure = null;
 			try {
 				// The method may call itself through its proxy.
-				return ScopedValue.where(OuterAdvice.this.current, Optional.empty()).call(() -> call.transaction.run(() -> proceed((ProxyMethodInvocation) invocation)));
+				return ScopedValue.where(OuterAdvice.this.current, Optional.empty())
+					.call(() -> call.transaction.run(() -> proceed((ProxyMethodInvocation) invocation)));
 			}
 			catch (Throwable ex) {
 				call.failure = ex;

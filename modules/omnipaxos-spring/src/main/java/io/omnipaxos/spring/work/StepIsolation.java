@@ -170,7 +170,8 @@ final class StepIsolation {
 		@Override
 		public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> targetClass) {
 			TransactionAttribute declared = this.source.getTransactionAttribute(method, targetClass);
-			if (declared != null && declared.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT && CURRENT.isBound()) {
+			if (declared != null && declared.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT
+					&& CURRENT.isBound()) {
 				CURRENT.get().enter(method, declared);
 			}
 			return declared;

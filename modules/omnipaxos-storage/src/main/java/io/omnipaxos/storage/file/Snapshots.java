@@ -56,16 +56,20 @@ final class Snapshots {
 	 */
 	void apply(List<SnapshotChange> changes) throws IOException {
 		for (SnapshotChange change : changes) {
-			if (change instanceof SnapshotChange.DropAbove drop) {
-				discard(this.aside.tailMap(drop.number(), false));
-			}
-			else if (change instanceof SnapshotChange.Add add) {
-				SnapshotFile file = this.aside.get(add.number());
-				if (file == null) {
-					file = new SnapshotFile(unfinished(add.number()), this.log.owner().salt(add.number()), this.disk);
-					this.aside.put(add.number(), file);
+			switch (change) {
+				case SnapshotChange.DropAbove drop -> discard(this.aside.tailMap(drop.number(), false));
+				case SnapshotChange.Add add -> {
+					SnapshotFile file = this.aside.get(add.number());
+					if (file == null) {
+						file = new SnapshotFile(unfinished(add.number()), this.log.owner().salt(add.number()),
+								this.disk);
+						this.aside.put(add.number(), file);
+					}
+					file.add(add.data());
 				}
-				file.add(add.data());
+				case SnapshotChange.DropUpTo _ -> {
+					// The storage deletes a replaced snapshot once the write is durable.
+				}
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package io.omnipaxos.storage.format;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.StorageException;
 
@@ -26,12 +25,12 @@ final class EntryFormat {
 	static void write(ByteWriter out, Entry entry) {
 		out.writeByte((entry instanceof Entry.StopSign) ? STOP_SIGN : COMMAND);
 		writeId(out, entry.id());
-		if (entry instanceof Entry.Command command) {
-			out.writePayload(command.payload());
-		}
-		else if (entry instanceof Entry.StopSign stopSign) {
-			ConfigFormat.write(out, stopSign.next());
-			out.writePayload(stopSign.metadata());
+		switch (entry) {
+			case Entry.Command command -> out.writePayload(command.payload());
+			case Entry.StopSign stopSign -> {
+				ConfigFormat.write(out, stopSign.next());
+				out.writePayload(stopSign.metadata());
+			}
 		}
 	}
 

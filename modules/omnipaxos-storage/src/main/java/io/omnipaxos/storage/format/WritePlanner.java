@@ -41,23 +41,27 @@ final class WritePlanner {
 		if (!this.draft.apply(op)) {
 			return;
 		}
-		if (op instanceof StorageOp.Append append) {
-			append(append);
-		}
-		else if (op instanceof StorageOp.Trim trim) {
-			this.dropBefore = trim.index();
-			this.snapshots.add(new SnapshotChange.DropUpTo(this.snapshotNumber));
-		}
-		else if (op instanceof StorageOp.StageSnapshot stage) {
-			if (stage.offset() == 0) {
-				this.snapshots.add(new SnapshotChange.DropAbove(this.snapshotNumber));
+		switch (op) {
+			case StorageOp.Append append -> append(append);
+			case StorageOp.Trim trim -> {
+				this.dropBefore = trim.index();
+				this.snapshots.add(new SnapshotChange.DropUpTo(this.snapshotNumber));
 			}
-			this.snapshots.add(new SnapshotChange.Add(this.snapshotNumber + 1, stage.offset(), stage.data()));
-		}
-		else if (op instanceof StorageOp.InstallSnapshot install) {
-			this.snapshots.add(new SnapshotChange.DropUpTo(this.snapshotNumber));
-			this.snapshotNumber++;
-			compact(install.id().index());
+			case StorageOp.StageSnapshot stage -> {
+				if (stage.offset() == 0) {
+					this.snapshots.add(new SnapshotChange.DropAbove(this.snapshotNumber));
+				}
+				this.snapshots.add(new SnapshotChange.Add(this.snapshotNumber + 1, stage.offset(), stage.data()));
+			}
+			case StorageOp.InstallSnapshot install -> {
+				this.snapshots.add(new SnapshotChange.DropUpTo(this.snapshotNumber));
+				this.snapshotNumber++;
+				compact(install.id().index());
+			}
+			case StorageOp.StartSession _, StorageOp.SetPromise _, StorageOp.SetAcceptedRound _,
+					StorageOp.SetDecided _ -> {
+				// These only change the state, which the draft has.
+			}
 		}
 	}
 

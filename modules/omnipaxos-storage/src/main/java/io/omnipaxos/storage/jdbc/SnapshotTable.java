@@ -51,14 +51,17 @@ final class SnapshotTable {
 	 * @return number of bytes that were added
 	 */
 	long apply(SnapshotChange change) throws SQLException {
-		if (change instanceof SnapshotChange.Add add) {
-			insert(add.number(), add.offset(), add.data());
-			return add.data().size();
-		}
-		if (change instanceof SnapshotChange.DropAbove drop) {
-			Sql.change(this.connection, DELETE_ABOVE, this.logId, drop.number());
-		}
-		return 0;
+		return switch (change) {
+			case SnapshotChange.Add add -> {
+				insert(add.number(), add.offset(), add.data());
+				yield add.data().size();
+			}
+			case SnapshotChange.DropAbove drop -> {
+				Sql.change(this.connection, DELETE_ABOVE, this.logId, drop.number());
+				yield 0;
+			}
+			case SnapshotChange.DropUpTo _ -> 0;
+		};
 	}
 
 	/** Removes some chunks of the snapshots with the numbers {@code [first, last]}. */

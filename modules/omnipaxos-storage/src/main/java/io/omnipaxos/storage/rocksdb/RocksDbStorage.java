@@ -137,17 +137,17 @@ public final class RocksDbStorage implements Storage {
 
 	private void apply(WriteBatch batch, SnapshotChange change) throws RocksDBException {
 		ColumnFamilyHandle family = this.database.snapshots();
-		if (change instanceof SnapshotChange.Add add) {
-			for (SnapshotChunk chunk : SnapshotChunk.of(add.offset(), add.data())) {
-				batch.put(family, Keys.snapshot(this.logId, add.number(), chunk.offset()), chunk.toBytes(add.number()));
+		switch (change) {
+			case SnapshotChange.Add add -> {
+				for (SnapshotChunk chunk : SnapshotChunk.of(add.offset(), add.data())) {
+					batch.put(family, Keys.snapshot(this.logId, add.number(), chunk.offset()),
+							chunk.toBytes(add.number()));
+				}
 			}
-		}
-		else if (change instanceof SnapshotChange.DropUpTo drop) {
-			batch.deleteRange(family, Keys.snapshot(this.logId, 0, 0), Keys.snapshot(this.logId, drop.number() + 1, 0));
-		}
-		else if (change instanceof SnapshotChange.DropAbove drop) {
-			batch.deleteRange(family, Keys.snapshot(this.logId, drop.number() + 1, 0),
-					Keys.snapshot(this.logId, Long.MAX_VALUE, 0));
+			case SnapshotChange.DropUpTo drop -> batch.deleteRange(family, Keys.snapshot(this.logId, 0, 0),
+					Keys.snapshot(this.logId, drop.number() + 1, 0));
+			case SnapshotChange.DropAbove drop -> batch.deleteRange(family,
+					Keys.snapshot(this.logId, drop.number() + 1, 0), Keys.snapshot(this.logId, Long.MAX_VALUE, 0));
 		}
 	}
 

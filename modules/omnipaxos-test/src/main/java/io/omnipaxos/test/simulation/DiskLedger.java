@@ -126,31 +126,45 @@ final class DiskLedger {
 	}
 
 	void apply(StorageOp op) {
-		if (op instanceof StorageOp.StartSession start) {
-			boolean isCurrent = start.configuration().equals(this.cluster);
-			must(start.session() > this.session || (isCurrent && start.session() == this.session), "sessions only rise",
-					op);
-			must(isCurrent || this.decided > 0 || !hasTakenPart(), "a node that has nothing is in its configuration",
-					op);
-			this.session = start.session();
-		}
-		else if (op instanceof StorageOp.SetPromise set) {
-			must(set.promise().compareTo(this.promise) >= 0, "a promise never goes back", op);
-			this.promise = set.promise();
-		}
-		else if (op instanceof StorageOp.SetAcceptedRound set) {
-			must(set.acceptedRound().compareTo(this.acceptedRound) >= 0 || this.rest.end() == 0,
-					"an accepted round never goes back, unless nothing was accepted", op);
-			this.acceptedRound = set.acceptedRound();
-		}
-		else if (op instanceof StorageOp.Append append) {
-			append(append);
-		}
-		else if (op instanceof StorageOp.SetDecided set) {
-			decide(set);
-		}
-		else {
-			compact(op);
+		switch (op) {
+			case StorageOp.StartSession start -> {
+				boolean isCurrent = start.configuration().equals(this.cluster);
+				must(start.session() > this.session || (isCurrent && start.session() == this.session),
+						"sessions only rise", op);
+				must(isCurrent || this.decided > 0 || !hasTakenPart(),
+						"a node that has nothing is in its configuration", op);
+				this.session = start.session();
+			}
+			case StorageOp.SetPromise set -> {
+				must(set.promise().compareTo(this.promise) >= 0, "a promise never goes back", op);
+				this.promise = set.promise();
+			}
+			case StorageOp.SetAcceptedRound set -> {
+				must(set.acceptedRound().compareTo(this.acceptedRound) >= 0 || this.rest.end() == 0,
+						"an accepted round never goes back, unless nothing was accepted", op);
+				this.acceptedRound = set.acceptedRound();
+			}
+			case StorageOp.Append append -> append(append);
+			case StorageOp.SetDecided set -> decide(set);
+			case StorageOp.StageSnapshot stage ->
+				must(this.staged.add(stage), "pieces of a snapshot are staged in order", op);
+			case StorageOp.InstallSnapshot install -> {
+				long index = install.id().index();
+				must(install.id().equals(this.staged.id()), "a snapshot that is installed was staged", op);
+				must(index <= this.chosen.length() && index >= this.compacted, "a snapshot is of what is decided", op);
+				must(WholeContentFolder.entries(this.staged.content())
+					.equals(this.chosen.texts(install.id().base(), index)),
+						"a snapshot is the fold of exactly its entries", op);
+				must(install.sessions().equals(this.chosen.sessionsAt(index)), "a snapshot's session table fits", op);
+				compacted(index, op);
+			}
+			case StorageOp.Trim trim -> {
+				must(trim.index() <= this.decided, "only what is decided is trimmed", op);
+				must(trim.index() >= this.compacted, "a log is not trimmed twice", op);
+				must(trim.sessions().equals(this.chosen.sessionsAt(trim.index())), "the session table of a trim fits",
+						op);
+				compacted(trim.index(), op);
+			}
 		}
 	}
 
@@ -170,28 +184,6 @@ final class DiskLedger {
 		this.rest.dropBelow(set.index());
 		must(set.sessions().equals(this.chosen.sessionsAt(set.index())), "the session table fits the decided index",
 				set);
-	}
-
-	private void compact(StorageOp op) {
-		if (op instanceof StorageOp.StageSnapshot stage) {
-			must(this.staged.add(stage), "pieces of a snapshot are staged in order", op);
-		}
-		else if (op instanceof StorageOp.InstallSnapshot install) {
-			long index = install.id().index();
-			must(install.id().equals(this.staged.id()), "a snapshot that is installed was staged", op);
-			must(index <= this.chosen.length() && index >= this.compacted, "a snapshot is of what is decided", op);
-			must(WholeContentFolder.entries(this.staged.content())
-				.equals(this.chosen.texts(install.id().base(), index)), "a snapshot is the fold of exactly its entries",
-					op);
-			must(install.sessions().equals(this.chosen.sessionsAt(index)), "a snapshot's session table fits", op);
-			compacted(index, op);
-		}
-		else if (op instanceof StorageOp.Trim trim) {
-			must(trim.index() <= this.decided, "only what is decided is trimmed", op);
-			must(trim.index() >= this.compacted, "a log is not trimmed twice", op);
-			must(trim.sessions().equals(this.chosen.sessionsAt(trim.index())), "the session table of a trim fits", op);
-			compacted(trim.index(), op);
-		}
 	}
 
 	private void compacted(long index, StorageOp op) {

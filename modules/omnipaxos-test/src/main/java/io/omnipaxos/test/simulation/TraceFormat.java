@@ -58,31 +58,17 @@ final class TraceFormat {
 	}
 
 	static String write(StorageOp op) {
-		if (op instanceof StorageOp.StartSession it) {
-			return "session " + it.session();
-		}
-		if (op instanceof StorageOp.SetPromise it) {
-			return "promise " + ballot(it.promise());
-		}
-		if (op instanceof StorageOp.SetAcceptedRound it) {
-			return "round " + ballot(it.acceptedRound());
-		}
-		if (op instanceof StorageOp.Append it) {
-			return "from %s %s".formatted(it.from(), entries(it.entries()));
-		}
-		if (op instanceof StorageOp.SetDecided it) {
-			return "decided " + it.index();
-		}
-		if (op instanceof StorageOp.Trim it) {
-			return "trim " + it.index();
-		}
-		if (op instanceof StorageOp.StageSnapshot it) {
-			return "stage %s %s+%s".formatted(snapshot(it.id()), it.offset(), it.data().size());
-		}
-		if (op instanceof StorageOp.InstallSnapshot it) {
-			return "install " + snapshot(it.id());
-		}
-		throw new IllegalArgumentException("No format for " + op);
+		return switch (op) {
+			case StorageOp.StartSession it -> "session " + it.session();
+			case StorageOp.SetPromise it -> "promise " + ballot(it.promise());
+			case StorageOp.SetAcceptedRound it -> "round " + ballot(it.acceptedRound());
+			case StorageOp.Append it -> "from %s %s".formatted(it.from(), entries(it.entries()));
+			case StorageOp.SetDecided it -> "decided " + it.index();
+			case StorageOp.Trim it -> "trim " + it.index();
+			case StorageOp.StageSnapshot it ->
+				"stage %s %s+%s".formatted(snapshot(it.id()), it.offset(), it.data().size());
+			case StorageOp.InstallSnapshot it -> "install " + snapshot(it.id());
+		};
 	}
 
 	/** Returns the content of a notice. Less common ones include their name. */

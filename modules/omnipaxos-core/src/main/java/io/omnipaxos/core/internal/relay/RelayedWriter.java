@@ -70,11 +70,9 @@ final class RelayedWriter implements Fields {
 	private void entry(Entry entry) {
 		write(entry.id().pid().value(), entry.id().session(), entry.id().seq());
 		flag("stopSign", entry instanceof Entry.StopSign);
-		if (entry instanceof Entry.Command command) {
-			bytes("payload", command.payload());
-		}
-		else if (entry instanceof Entry.StopSign stopSign) {
-			stopSign(stopSign);
+		switch (entry) {
+			case Entry.Command command -> bytes("payload", command.payload());
+			case Entry.StopSign stopSign -> stopSign(stopSign);
 		}
 	}
 

@@ -135,18 +135,18 @@ public final class ReplicaView {
 	/** Called before a write, which may compact entries. */
 	void publishSessions(List<StorageOp> ops) {
 		for (StorageOp op : ops) {
-			if (op instanceof StorageOp.SetDecided decided) {
-				this.sessions = decided.sessions();
-			}
-			else if (op instanceof StorageOp.InstallSnapshot snapshot) {
-				this.sessions = snapshot.sessions();
-				this.compacting = new Prefix(snapshot.id().index(), snapshot.sessions());
-			}
-			else if (op instanceof StorageOp.StartSession started) {
-				this.session = started.session();
-			}
-			else if (op instanceof StorageOp.Trim trim) {
-				this.compacting = new Prefix(trim.index(), trim.sessions());
+			switch (op) {
+				case StorageOp.SetDecided decided -> this.sessions = decided.sessions();
+				case StorageOp.InstallSnapshot snapshot -> {
+					this.sessions = snapshot.sessions();
+					this.compacting = new Prefix(snapshot.id().index(), snapshot.sessions());
+				}
+				case StorageOp.StartSession started -> this.session = started.session();
+				case StorageOp.Trim trim -> this.compacting = new Prefix(trim.index(), trim.sessions());
+				case StorageOp.SetPromise _, StorageOp.SetAcceptedRound _, StorageOp.Append _,
+						StorageOp.StageSnapshot _ -> {
+					// These say nothing about sessions.
+				}
 			}
 		}
 	}

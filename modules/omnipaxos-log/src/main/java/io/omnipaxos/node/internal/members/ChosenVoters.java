@@ -206,12 +206,12 @@ public final class ChosenVoters {
 		}
 		else if (!stop.handOver().isDone()) {
 			this.context.survey().ask(view.others());
-			Candidacy.Step step = candidacy.next();
-			if (step instanceof Candidacy.End end) {
-				end.logs().forEach(this.context.known()::end);
-			}
-			else if (step instanceof Candidacy.Done done) {
-				stop.finish(done.lost());
+			switch (candidacy.next()) {
+				case Candidacy.End end -> end.logs().forEach(this.context.known()::end);
+				case Candidacy.Done done -> stop.finish(done.lost());
+				case Candidacy.Wait _ -> {
+					// The next tick looks again.
+				}
 			}
 		}
 	}
