@@ -702,11 +702,11 @@
 								</group>
 								<group>
 									<title>For custom transports and storages</title>
-									<packages>io.omnipaxos.core.message:io.omnipaxos.core.storage:io.omnipaxos.node.wire:io.omnipaxos.test.storage</packages>
+									<packages>io.omnipaxos.core.message:io.omnipaxos.core.storage:io.omnipaxos.node.wire</packages>
 								</group>
 								<group>
 									<title>Only for the modules of this library</title>
-									<packages>io.omnipaxos.storage.format:io.omnipaxos.objects*:io.omnipaxos.support*</packages>
+									<packages>io.omnipaxos.objects*:io.omnipaxos.support*</packages>
 								</group>
 							</groups>
 						</configuration>

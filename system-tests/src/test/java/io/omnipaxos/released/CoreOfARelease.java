@@ -10,7 +10,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.Storage;
-import io.omnipaxos.test.simulation.WholeContentFolder;
+import io.omnipaxos.test.internal.simulation.WholeContentFolder;
 
 /**
  * The protocol of the release that the loader of this class provides. Public, as classes

@@ -12,13 +12,13 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.test.internal.Effort;
 import io.omnipaxos.test.internal.Patience;
-import io.omnipaxos.test.storage.NaiveLog;
+import io.omnipaxos.test.internal.storage.NaiveLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import static io.omnipaxos.test.storage.StorageSamples.configuration;
+import static io.omnipaxos.test.internal.storage.StorageSamples.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 

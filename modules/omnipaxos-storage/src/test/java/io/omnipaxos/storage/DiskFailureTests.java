@@ -10,8 +10,8 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.storage.jdbc.Postgres;
-import io.omnipaxos.test.storage.SmallDisk;
-import io.omnipaxos.test.storage.StorageSamples;
+import io.omnipaxos.test.internal.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.StorageSamples;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGConnectionPoolDataSource;
 
-import static io.omnipaxos.test.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.omnipaxos.storage.jdbc.Postgres;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

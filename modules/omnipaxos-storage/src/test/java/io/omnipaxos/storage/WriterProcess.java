@@ -8,9 +8,9 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StorageOp.StartSession;
-import io.omnipaxos.test.storage.NaiveLog;
+import io.omnipaxos.test.internal.storage.NaiveLog;
 
-import static io.omnipaxos.test.storage.StorageSamples.configuration;
+import static io.omnipaxos.test.internal.storage.StorageSamples.configuration;
 
 /**
  * The program that is killed. It continues an existing log with one batch after the

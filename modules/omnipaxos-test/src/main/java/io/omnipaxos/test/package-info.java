@@ -1,6 +1,6 @@
 /**
- * Tools for testing software that is built on a replicated log: a simulated cluster, and
- * a test suite for storages.
+ * What the tests of the manual's examples share. The simulator of the protocol and the
+ * contract of storages are in the packages below {@code internal}.
  */
 @NullMarked
 package io.omnipaxos.test;

@@ -15,7 +15,7 @@ import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

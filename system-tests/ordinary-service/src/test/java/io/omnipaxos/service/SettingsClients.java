@@ -11,10 +11,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 import io.omnipaxos.support.internal.threads.DaemonThread;
-import io.omnipaxos.test.linearizability.LinearizabilityChecker;
-import io.omnipaxos.test.linearizability.Operation;
-import io.omnipaxos.test.linearizability.RegisterModel;
-import io.omnipaxos.test.linearizability.RegisterModel.Action;
+import io.omnipaxos.test.internal.linearizability.LinearizabilityChecker;
+import io.omnipaxos.test.internal.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.RegisterModel.Action;
 
 import static org.awaitility.Awaitility.await;
 

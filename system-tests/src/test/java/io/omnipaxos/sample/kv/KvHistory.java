@@ -9,12 +9,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.omnipaxos.test.linearizability.LinearizabilityChecker;
-import io.omnipaxos.test.linearizability.Operation;
-import io.omnipaxos.test.linearizability.RegisterModel;
-import io.omnipaxos.test.linearizability.RegisterModel.Action;
-import io.omnipaxos.test.linearizability.RegisterModel.Read;
-import io.omnipaxos.test.linearizability.RegisterModel.Write;
+import io.omnipaxos.test.internal.linearizability.LinearizabilityChecker;
+import io.omnipaxos.test.internal.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.RegisterModel.Action;
+import io.omnipaxos.test.internal.linearizability.RegisterModel.Read;
+import io.omnipaxos.test.internal.linearizability.RegisterModel.Write;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of clients and their results, with times of one clock. */

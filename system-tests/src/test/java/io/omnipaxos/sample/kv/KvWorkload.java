@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.sample.kv.KvHistory.Call;
 import io.omnipaxos.test.internal.Patience;
-import io.omnipaxos.test.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.Operation;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 

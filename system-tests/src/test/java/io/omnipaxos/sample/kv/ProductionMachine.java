@@ -19,7 +19,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 
 import io.omnipaxos.sample.production.ProductionStore;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.util.FileSystemUtils;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 import io.omnipaxos.core.storage.SnapshotData;
 import io.omnipaxos.node.internal.log.Pieces;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -23,7 +23,7 @@ import io.omnipaxos.core.storage.StorageOp.SetPromise;
 import io.omnipaxos.core.storage.StorageOp.StageSnapshot;
 import io.omnipaxos.core.storage.StorageOp.Trim;
 import io.omnipaxos.storage.rocksdb.RocksDbStorageFactory;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,11 +31,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.omnipaxos.test.storage.StorageSamples.ballot;
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
-import static io.omnipaxos.test.storage.StorageSamples.commands;
-import static io.omnipaxos.test.storage.StorageSamples.sessions;
+import static io.omnipaxos.test.internal.storage.StorageSamples.ballot;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.commands;
+import static io.omnipaxos.test.internal.storage.StorageSamples.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

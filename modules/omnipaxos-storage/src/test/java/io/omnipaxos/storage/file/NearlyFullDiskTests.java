@@ -26,15 +26,15 @@ import io.omnipaxos.node.Snapshotter;
 import io.omnipaxos.storage.format.DiskSpace;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
-import io.omnipaxos.test.storage.SmallDisk;
+import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;

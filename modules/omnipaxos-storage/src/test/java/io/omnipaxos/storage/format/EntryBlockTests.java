@@ -9,10 +9,10 @@ import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
 import org.junit.jupiter.api.Test;
 
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
-import static io.omnipaxos.test.storage.StorageSamples.commands;
-import static io.omnipaxos.test.storage.StorageSamples.stopSign;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.commands;
+import static io.omnipaxos.test.internal.storage.StorageSamples.stopSign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -11,10 +11,10 @@ import io.omnipaxos.core.storage.StoredState;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import static io.omnipaxos.test.storage.StorageSamples.ballot;
-import static io.omnipaxos.test.storage.StorageSamples.configuration;
-import static io.omnipaxos.test.storage.StorageSamples.lineage;
-import static io.omnipaxos.test.storage.StorageSamples.sessions;
+import static io.omnipaxos.test.internal.storage.StorageSamples.ballot;
+import static io.omnipaxos.test.internal.storage.StorageSamples.configuration;
+import static io.omnipaxos.test.internal.storage.StorageSamples.lineage;
+import static io.omnipaxos.test.internal.storage.StorageSamples.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -16,8 +16,8 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import org.h2.jdbcx.JdbcDataSource;
 
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 
 /** A log on H2 that opens the files which crashes would leave, and checks them. */
 final class CrashingLog implements AutoCloseable {

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.support.internal.threads.DaemonThread;
-import io.omnipaxos.test.storage.DurableStorageContractTests;
+import io.omnipaxos.test.internal.storage.DurableStorageContractTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 

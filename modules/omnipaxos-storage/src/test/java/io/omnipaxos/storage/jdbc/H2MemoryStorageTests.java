@@ -6,7 +6,7 @@ import java.sql.Statement;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.test.storage.DurableStorageContractTests;
+import io.omnipaxos.test.internal.storage.DurableStorageContractTests;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
 

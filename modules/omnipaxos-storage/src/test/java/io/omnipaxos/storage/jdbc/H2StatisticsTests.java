@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag("h2")

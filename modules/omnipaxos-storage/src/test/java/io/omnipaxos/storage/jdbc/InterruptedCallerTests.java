@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.omnipaxos.test.storage.StorageSamples.ballot;
-import static io.omnipaxos.test.storage.StorageSamples.bytes;
-import static io.omnipaxos.test.storage.StorageSamples.command;
-import static io.omnipaxos.test.storage.StorageSamples.sessions;
+import static io.omnipaxos.test.internal.storage.StorageSamples.ballot;
+import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGConnectionPoolDataSource;
 
-import static io.omnipaxos.test.storage.StorageSamples.commands;
+import static io.omnipaxos.test.internal.storage.StorageSamples.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

@@ -2,7 +2,7 @@ package io.omnipaxos.storage.jdbc;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.test.storage.DurableStorageContractTests;
+import io.omnipaxos.test.internal.storage.DurableStorageContractTests;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 

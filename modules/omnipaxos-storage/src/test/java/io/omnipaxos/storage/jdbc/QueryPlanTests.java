@@ -16,14 +16,14 @@ import io.omnipaxos.core.storage.StorageOp.Append;
 import io.omnipaxos.core.storage.StorageOp.SetDecided;
 import io.omnipaxos.core.storage.StorageOp.StageSnapshot;
 import io.omnipaxos.core.storage.StorageOp.Trim;
-import io.omnipaxos.test.storage.StorageSamples;
+import io.omnipaxos.test.internal.storage.StorageSamples;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import static io.omnipaxos.test.storage.StorageSamples.commands;
-import static io.omnipaxos.test.storage.StorageSamples.sessions;
+import static io.omnipaxos.test.internal.storage.StorageSamples.commands;
+import static io.omnipaxos.test.internal.storage.StorageSamples.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.test.storage.DurableStorageContractTests;
+import io.omnipaxos.test.internal.storage.DurableStorageContractTests;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -12,7 +12,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.storage.Storages;
 
-import static io.omnipaxos.test.storage.StorageSamples.commands;
+import static io.omnipaxos.test.internal.storage.StorageSamples.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs commands of the tool as a user types them. */

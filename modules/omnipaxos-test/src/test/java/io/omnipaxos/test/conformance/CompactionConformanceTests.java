@@ -7,10 +7,10 @@ import java.util.function.Function;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.Scenario.SEED;

@@ -17,10 +17,10 @@ import io.omnipaxos.core.model.LogPosition;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorage;
 import io.omnipaxos.core.storage.StorageOp;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.Scenario.N1;

@@ -5,11 +5,11 @@ import java.util.Set;
 
 import io.omnipaxos.core.model.Ballot;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -7,12 +7,12 @@ import io.omnipaxos.core.OmniPaxos;
 import io.omnipaxos.core.Role;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.SimulationSettings;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.Scenario.N1;
@@ -22,7 +22,7 @@ import static io.omnipaxos.test.conformance.Scenario.N4;
 import static io.omnipaxos.test.conformance.Scenario.N5;
 import static io.omnipaxos.test.conformance.Scenario.SEED;
 import static io.omnipaxos.test.conformance.Scenario.WAIT;
-import static io.omnipaxos.test.simulation.Timespan.electionRounds;
+import static io.omnipaxos.test.internal.simulation.Timespan.electionRounds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -1,10 +1,10 @@
 package io.omnipaxos.test.conformance;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,11 +7,11 @@ import io.omnipaxos.core.CompactionException;
 import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.OmniPaxos;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.LinkFaults;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulationSettings;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.LinkFaults;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

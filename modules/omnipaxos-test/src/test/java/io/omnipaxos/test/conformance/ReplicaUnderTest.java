@@ -19,7 +19,7 @@ import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageOp;
-import io.omnipaxos.test.simulation.WholeContentFolder;
+import io.omnipaxos.test.internal.simulation.WholeContentFolder;
 
 /**
  * A replica whose peers are simulated by the test. Sent messages are recorded, and its

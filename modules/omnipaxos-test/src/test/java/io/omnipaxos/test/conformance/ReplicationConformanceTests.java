@@ -6,12 +6,12 @@ import java.util.List;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.FlexibleQuorum;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulatedNode;
-import io.omnipaxos.test.simulation.SimulationSettings;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedNode;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Timespan;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.Scenario.N1;

@@ -8,13 +8,13 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.SnapshotFolder;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.Timespan;
-import io.omnipaxos.test.simulation.WholeContentFolder;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.WholeContentFolder;
 
-import static io.omnipaxos.test.simulation.Condition.decided;
-import static io.omnipaxos.test.simulation.Timespan.electionRounds;
+import static io.omnipaxos.test.internal.simulation.Condition.decided;
+import static io.omnipaxos.test.internal.simulation.Timespan.electionRounds;
 
 /** What the scenarios share: small pids, numbered entries, and a timeout. */
 final class Scenario {

@@ -23,7 +23,7 @@ import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.MemoryStorage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.test.simulation.SimulatedStorage;
+import io.omnipaxos.test.internal.simulation.SimulatedStorage;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.ReplicaUnderTest.entries;

@@ -5,9 +5,9 @@ import java.util.List;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.test.conformance.Scenario.SEED;

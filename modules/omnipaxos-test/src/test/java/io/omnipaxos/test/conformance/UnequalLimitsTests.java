@@ -2,10 +2,10 @@ package io.omnipaxos.test.conformance;
 
 import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.OmniPaxos;
-import io.omnipaxos.test.simulation.Condition;
-import io.omnipaxos.test.simulation.SimulatedAppend;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Condition;
+import io.omnipaxos.test.internal.simulation.SimulatedAppend;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,7 +15,7 @@ import static io.omnipaxos.test.conformance.Scenario.N3;
 import static io.omnipaxos.test.conformance.Scenario.N4;
 import static io.omnipaxos.test.conformance.Scenario.N5;
 import static io.omnipaxos.test.conformance.Scenario.WAIT;
-import static io.omnipaxos.test.simulation.Timespan.electionRounds;
+import static io.omnipaxos.test.internal.simulation.Timespan.electionRounds;
 
 /**
  * A node with lower limits than the others, for example while settings are being changed.

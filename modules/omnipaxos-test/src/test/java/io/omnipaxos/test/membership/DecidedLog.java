@@ -17,7 +17,7 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.test.simulation.WholeContentFolder;
+import io.omnipaxos.test.internal.simulation.WholeContentFolder;
 import org.jspecify.annotations.Nullable;
 
 /**

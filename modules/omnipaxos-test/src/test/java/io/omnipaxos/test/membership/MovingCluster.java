@@ -23,7 +23,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.FlexibleQuorum;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageConfigurationException;
-import io.omnipaxos.test.simulation.WholeContentFolder;
+import io.omnipaxos.test.internal.simulation.WholeContentFolder;
 
 /**
  * Replicas that may be in different configurations, with disks that survive restarts, and

@@ -14,7 +14,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-import io.omnipaxos.test.chaos.FailureSearch;
+import io.omnipaxos.test.internal.chaos.FailureSearch;
 
 /** The core, compiled without one of its rules, and a simulator that uses it. */
 final class CoreWithoutRule {

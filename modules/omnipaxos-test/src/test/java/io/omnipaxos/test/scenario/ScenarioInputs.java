@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import io.omnipaxos.core.OmniPaxos;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
 
 /** The commands of a scenario for nodes and links. */
 final class ScenarioInputs {

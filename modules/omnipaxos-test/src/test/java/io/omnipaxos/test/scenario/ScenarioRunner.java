@@ -6,11 +6,11 @@ import java.util.List;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.test.simulation.MessageKinds;
-import io.omnipaxos.test.simulation.MessageTrace;
-import io.omnipaxos.test.simulation.SimulatedCluster;
-import io.omnipaxos.test.simulation.SimulationSettings;
-import io.omnipaxos.test.simulation.Timespan;
+import io.omnipaxos.test.internal.simulation.MessageKinds;
+import io.omnipaxos.test.internal.simulation.MessageTrace;
+import io.omnipaxos.test.internal.simulation.SimulatedCluster;
+import io.omnipaxos.test.internal.simulation.SimulationSettings;
+import io.omnipaxos.test.internal.simulation.Timespan;
 
 /**
  * Carries out the script of a scenario, a command a line, and writes down what the

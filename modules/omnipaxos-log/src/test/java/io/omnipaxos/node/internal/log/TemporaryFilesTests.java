@@ -13,7 +13,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.core.storage.StorageUnavailableException;
-import io.omnipaxos.test.storage.StorageContractTests;
+import io.omnipaxos.test.internal.storage.StorageContractTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;

@@ -21,8 +21,8 @@ import io.omnipaxos.node.state.AnswerUnknownException;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.CommandFailedException;
 import io.omnipaxos.node.state.StateUnavailableException;
-import io.omnipaxos.test.linearizability.LogModel;
-import io.omnipaxos.test.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.LogModel;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
 import org.jspecify.annotations.Nullable;
 
 /**

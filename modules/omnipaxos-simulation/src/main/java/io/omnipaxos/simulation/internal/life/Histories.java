@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-import io.omnipaxos.test.linearizability.LinearizabilityChecker;
-import io.omnipaxos.test.linearizability.LogModel;
-import io.omnipaxos.test.linearizability.Operation;
-import io.omnipaxos.test.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.LinearizabilityChecker;
+import io.omnipaxos.test.internal.linearizability.LogModel;
+import io.omnipaxos.test.internal.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
 
 /**
  * The requests and answers of all clients with their times, which have to be

@@ -18,7 +18,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.simulation.internal.jvm.Installation;
 import io.omnipaxos.simulation.internal.jvm.Processor;
-import io.omnipaxos.test.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
 import org.jspecify.annotations.Nullable;
 
 /**

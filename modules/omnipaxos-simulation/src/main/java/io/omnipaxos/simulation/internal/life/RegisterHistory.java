@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.omnipaxos.test.linearizability.Operation;
-import io.omnipaxos.test.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
 
 /**
  * Checks the linearizability of a register in which each value was written once. This

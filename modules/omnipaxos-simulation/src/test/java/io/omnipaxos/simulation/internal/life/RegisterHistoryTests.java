@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import io.omnipaxos.test.linearizability.LinearizabilityChecker;
-import io.omnipaxos.test.linearizability.Operation;
-import io.omnipaxos.test.linearizability.RegisterModel;
-import io.omnipaxos.test.linearizability.RegisterModel.Action;
+import io.omnipaxos.test.internal.linearizability.LinearizabilityChecker;
+import io.omnipaxos.test.internal.linearizability.Operation;
+import io.omnipaxos.test.internal.linearizability.RegisterModel;
+import io.omnipaxos.test.internal.linearizability.RegisterModel.Action;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -26,8 +26,8 @@ import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.omnipaxos.test.storage.StorageSamples.command;
-import static io.omnipaxos.test.storage.StorageSamples.goingOn;
+import static io.omnipaxos.test.internal.storage.StorageSamples.command;
+import static io.omnipaxos.test.internal.storage.StorageSamples.goingOn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

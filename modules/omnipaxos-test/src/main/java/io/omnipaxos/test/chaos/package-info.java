@@ -1,8 +1,0 @@
-/**
- * Random simulations of clusters. A seed defines a plan with settings, inputs and faults.
- * If a plan fails, the shortest one that still fails is printed.
- */
-@NullMarked
-package io.omnipaxos.test.chaos;
-
-import org.jspecify.annotations.NullMarked;

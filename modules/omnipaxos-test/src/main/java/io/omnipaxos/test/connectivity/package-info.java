@@ -1,8 +1,0 @@
-/**
- * Measures how fast a cluster recovers when some of its nodes are disconnected from each
- * other.
- */
-@NullMarked
-package io.omnipaxos.test.connectivity;
-
-import org.jspecify.annotations.NullMarked;

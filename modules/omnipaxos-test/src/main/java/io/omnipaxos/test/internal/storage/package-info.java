@@ -1,0 +1,7 @@
+/**
+ * Tests to extend for implementations of {@link io.omnipaxos.core.storage.Storage}.
+ */
+@NullMarked
+package io.omnipaxos.test.internal.storage;
+
+import org.jspecify.annotations.NullMarked;
