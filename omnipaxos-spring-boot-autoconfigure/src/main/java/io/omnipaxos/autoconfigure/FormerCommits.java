@@ -4,7 +4,7 @@ import javax.sql.DataSource;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
-import io.omnipaxos.storage.jdbc.H2Recovery;
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
 
 /**
  * Finds the last commits of a killed process in each H2 file, as it may have had the logs
@@ -16,7 +16,7 @@ final class FormerCommits implements BeanPostProcessor {
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
 		if (bean instanceof DataSource dataSource) {
-			H2Recovery.findLastCommitsOnly(dataSource);
+			LastCommits.findLastCommitsOnly(dataSource);
 		}
 		return bean;
 	}

@@ -26,10 +26,10 @@ import org.springframework.util.ClassUtils;
 import io.omnipaxos.autoconfigure.FormerStorage.Kind;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
+import io.omnipaxos.storage.internal.jdbc.JdbcNodeData;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.storage.internal.url.Passwords;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 
 /** Finds logs in the databases of an application. */
 final class FormerDatabases {

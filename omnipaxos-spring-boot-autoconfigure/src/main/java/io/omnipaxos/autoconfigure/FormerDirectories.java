@@ -25,10 +25,10 @@ import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.file.FileNodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
-import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
+import io.omnipaxos.storage.internal.file.FileNodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
+import io.omnipaxos.storage.internal.rocksdb.RocksDbNodeData;
 
 /**
  * Finds logs in the directories that the settings name, and in those of the instances on

@@ -3,7 +3,7 @@ package io.omnipaxos.autoconfigure;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 
 /**
  * A place that has logs, or can't be shown to have none.

@@ -13,7 +13,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -35,7 +35,7 @@ import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
 import io.omnipaxos.storage.file.FileStorageFactory;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.storage.tool.StorageTool;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.SharedLog;

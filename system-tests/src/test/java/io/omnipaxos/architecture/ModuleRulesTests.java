@@ -88,7 +88,7 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("io.omnipaxos.support.internal.copy", "io.omnipaxos.node.internal.backup",
 							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.storage.internal.move",
-							"io.omnipaxos.storage.internal.url", "io.omnipaxos.node.internal.inspect",
+							"io.omnipaxos.storage.internal.url", "io.omnipaxos.storage.internal.format", "io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.jdbc", "io.omnipaxos.storage.internal.rocksdb", "io.omnipaxos.node.internal.inspect",
 							"io.omnipaxos.work.internal", "io.omnipaxos.support.internal.shared",
 							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal",
 							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.tables",
@@ -96,7 +96,7 @@ class ModuleRulesTests {
 							"io.omnipaxos.node.internal.repair")), //
 			Map.entry("omnipaxos-spring-boot-test", List.of("io.omnipaxos.spring.internal.tables")), //
 			Map.entry("omnipaxos-simulation",
-					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared", "io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.format")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("io.omnipaxos.spring.internal", "io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring-boot-starter-bucket4j", List.of("io.omnipaxos.node.state.internal")), //
@@ -124,7 +124,8 @@ class ModuleRulesTests {
 	 */
 	private static final String ENTRY = "io\\.omnipaxos\\.(core\\.OmniPaxos|node\\.(OmniPaxos(Config|Node)|ManagedNode)"
 			+ "|work\\.(WorkRunner|TestSteps|WorkSchedule|RetryAfterException|StepFailedException)"
-			+ "|http\\.(PeerStreams|PeerStreamServlet|PeerStreamHandler|PeerStreamServer|PeerStreamValve))(\\$.*)?";
+			+ "|http\\.(PeerStreams|PeerStreamServlet|PeerStreamHandler|PeerStreamServer|PeerStreamValve)"
+			+ "|storage\\.jdbc\\.(JdbcStorageFactory|H2Recovery|H2CommitFinder))(\\$.*)?";
 
 	/**
 	 * All except the benchmarks, which may use every module, and which no module uses.

@@ -9,7 +9,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
-import io.omnipaxos.storage.jdbc.Postgres;
+import io.omnipaxos.storage.internal.jdbc.Postgres;
 import io.omnipaxos.test.internal.storage.SmallDisk;
 import io.omnipaxos.test.internal.storage.StorageSamples;
 import org.junit.jupiter.api.AfterEach;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.omnipaxos.storage.jdbc.Postgres;
+import io.omnipaxos.storage.internal.jdbc.Postgres;
 import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

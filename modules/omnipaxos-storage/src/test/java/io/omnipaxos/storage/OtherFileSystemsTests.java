@@ -9,7 +9,7 @@ import java.util.List;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.storage.file.ShortSegments;
+import io.omnipaxos.storage.internal.file.ShortSegments;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -12,12 +12,12 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.storage.file.FileStorageFactory;
-import io.omnipaxos.storage.file.ShortSegments;
-import io.omnipaxos.storage.jdbc.H2Recovery;
-import io.omnipaxos.storage.jdbc.InnoDb;
+import io.omnipaxos.storage.internal.file.ShortSegments;
+import io.omnipaxos.storage.internal.jdbc.InnoDb;
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
+import io.omnipaxos.storage.internal.jdbc.Postgres;
+import io.omnipaxos.storage.internal.jdbc.Schemas;
 import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
-import io.omnipaxos.storage.jdbc.Postgres;
-import io.omnipaxos.storage.jdbc.Schemas;
 import io.omnipaxos.storage.rocksdb.RocksDbStorageFactory;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.postgresql.ds.PGConnectionPoolDataSource;
@@ -151,7 +151,7 @@ public enum Storages {
 
 	private static JdbcConnectionPool h2(String where) {
 		String url = "jdbc:h2:file:%s;RETENTION_TIME=0".formatted(Path.of(where).resolve("node"));
-		H2Recovery.findLastCommits(url);
+		LastCommits.findLastCommits(url);
 		return JdbcConnectionPool.create(url, "sa", "");
 	}
 

@@ -15,7 +15,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp.Append;
-import io.omnipaxos.storage.file.ShortSegments;
+import io.omnipaxos.storage.internal.file.ShortSegments;
 import io.omnipaxos.test.internal.Patience;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

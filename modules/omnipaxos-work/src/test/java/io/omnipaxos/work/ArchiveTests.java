@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.NodeHealth;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.DeferredStarts;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection;

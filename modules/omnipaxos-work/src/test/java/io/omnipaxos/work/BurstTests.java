@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import io.omnipaxos.node.internal.heap.Room;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.work.internal.heap.Shares;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;

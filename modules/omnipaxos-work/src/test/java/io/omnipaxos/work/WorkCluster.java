@@ -36,7 +36,7 @@ import io.omnipaxos.node.internal.shared.SharedTransport;
 import io.omnipaxos.node.lock.ClusterLocks;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;

@@ -16,7 +16,7 @@ import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.internal.backup.RunningLogs;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
 import io.omnipaxos.storage.internal.backup.SharedSource;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.storage.jdbc.H2Recovery;
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -26,10 +26,10 @@ class H2RecoveryPostProcessor implements BeanPostProcessor {
 		if (bean instanceof DataSource dataSource) {
 			List<String> qualified = OnLogDataSourceCondition.OnQualifiedDataSource.namesIn(this.beans);
 			if (qualified.isEmpty() && this.beans.getBeanNamesForType(DataSource.class, true, false).length > 1) {
-				H2Recovery.findLastCommitsOfCandidate(dataSource);
+				LastCommits.findLastCommitsOfCandidate(dataSource);
 			}
 			else if (qualified.isEmpty() || qualified.contains(beanName)) {
-				H2Recovery.findLastCommits(dataSource);
+				LastCommits.findLastCommits(dataSource);
 			}
 		}
 		return bean;

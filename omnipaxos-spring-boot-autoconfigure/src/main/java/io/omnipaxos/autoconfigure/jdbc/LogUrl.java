@@ -11,8 +11,8 @@ import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 
 import io.omnipaxos.spring.internal.jdbc.OwnConnections;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.storage.internal.url.Passwords;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.SharedLog;
 
 /** A second way to the database of a data source, which only the logs take. */

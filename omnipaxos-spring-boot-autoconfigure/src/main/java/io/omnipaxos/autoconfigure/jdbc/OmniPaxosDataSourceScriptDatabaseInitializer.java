@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
+import io.omnipaxos.storage.internal.jdbc.JdbcStorages;
 
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.jdbc.init.PropertiesBasedDataSourceScriptDatabaseInitializer;
@@ -62,7 +62,7 @@ public class OmniPaxosDataSourceScriptDatabaseInitializer
 			return super.initializeDatabase();
 		}
 		catch (DataAccessException ex) {
-			throw JdbcStorageFactory.unusable(ex);
+			throw JdbcStorages.unusable(ex);
 		}
 	}
 

@@ -24,8 +24,8 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.spring.internal.jdbc.OpenTables;
 import io.omnipaxos.spring.internal.jdbc.OwnConnections;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage.OtherSchema;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage.OtherSchema;
 import io.omnipaxos.support.internal.shared.EntryLimit;
 
 /** The tables in which the instances of a cluster share their logs. */

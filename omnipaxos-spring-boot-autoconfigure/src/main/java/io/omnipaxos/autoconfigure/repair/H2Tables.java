@@ -13,8 +13,8 @@ import io.omnipaxos.node.internal.repair.Scrub;
 import io.omnipaxos.spring.internal.tables.ComparedProjection;
 import io.omnipaxos.spring.internal.tables.NodeTables;
 import io.omnipaxos.spring.internal.tables.RowsAside;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
+import io.omnipaxos.storage.internal.jdbc.JdbcNodeData;
+import io.omnipaxos.storage.internal.jdbc.JdbcStorages;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
 
 import org.springframework.dao.DataAccessException;
@@ -99,7 +99,7 @@ record H2Tables(DataSource dataSource, NodeTables named) implements Scrub.Neighb
 			return work.apply(new JdbcTemplate(this.dataSource));
 		}
 		catch (DataAccessException ex) {
-			throw JdbcStorageFactory.unusable(ex);
+			throw JdbcStorages.unusable(ex);
 		}
 	}
 

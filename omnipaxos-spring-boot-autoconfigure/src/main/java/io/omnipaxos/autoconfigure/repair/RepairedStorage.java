@@ -14,9 +14,9 @@ import javax.sql.DataSource;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;
 import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.node.internal.repair.SelfRepair;
+import io.omnipaxos.storage.internal.jdbc.JdbcNodeData;
+import io.omnipaxos.storage.internal.jdbc.JdbcStorages;
 import io.omnipaxos.storage.internal.repair.StorageFiles;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -119,7 +119,7 @@ final class RepairedStorage implements BeanPostProcessor {
 	private boolean isDamage(Throwable failure) {
 		return failure instanceof StorageDamagedException
 				|| (this.dataSource != null && failure instanceof SQLException sql && dataSources().size() == 1
-						&& JdbcStorageFactory.unusable(sql) instanceof StorageDamagedException);
+						&& JdbcStorages.unusable(sql) instanceof StorageDamagedException);
 	}
 
 	private final class Refusal implements ApplicationListener<ApplicationFailedEvent> {

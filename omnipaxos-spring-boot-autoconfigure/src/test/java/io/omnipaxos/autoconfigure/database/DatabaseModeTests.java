@@ -25,7 +25,7 @@ import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.lock.ClusterLock;
 import io.omnipaxos.node.lock.ClusterLocks;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkStatus;

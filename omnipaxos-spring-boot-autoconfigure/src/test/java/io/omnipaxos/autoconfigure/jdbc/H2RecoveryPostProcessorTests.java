@@ -14,9 +14,9 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.storage.jdbc.CommitFindingH2Driver;
-import io.omnipaxos.storage.jdbc.H2Recovery;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.CommitFindingH2Driver;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,7 +125,7 @@ class H2RecoveryPostProcessorTests {
 		try (HikariDataSource reports = new HikariDataSource()) {
 			reports.setJdbcUrl("jdbc:h2:%s;MAX_MEMORY_ROWS=2%s".formatted(this.directory.resolve("reports"), settings));
 			reports.setPassword("file user");
-			H2Recovery.findLastCommitsOfCandidate(reports);
+			LastCommits.findLastCommitsOfCandidate(reports);
 			try (Connection connection = reports.getConnection(); Statement sql = connection.createStatement()) {
 				sql.execute("create table report(id int)");
 				Thread.currentThread().interrupt();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.Announcements;
 import io.omnipaxos.support.internal.shared.Attendance.Line;
 import io.omnipaxos.test.internal.DatabaseServer;

@@ -1,5 +1,6 @@
 package io.omnipaxos.storage.jdbc;
 
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
 import org.h2.api.DatabaseEventListener;
 
 /**
@@ -17,7 +18,7 @@ public final class H2CommitFinder implements DatabaseEventListener {
 
 	@Override
 	public void init(String url) {
-		H2Recovery.findLastCommitsBeforeOpening(url);
+		LastCommits.findLastCommitsBeforeOpening(url);
 	}
 
 }

@@ -1,6 +1,4 @@
-/**
- * A log in a relational database.
- */
+/** Logs in a relational database. */
 @NullMarked
 package io.omnipaxos.storage.jdbc;
 

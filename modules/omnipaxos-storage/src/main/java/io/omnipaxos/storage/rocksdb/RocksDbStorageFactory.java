@@ -1,22 +1,12 @@
 package io.omnipaxos.storage.rocksdb;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.core.storage.PeerStorageIds;
-import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.core.storage.StorageFactoryDecorator;
 import io.omnipaxos.core.storage.StorageIdentityException;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.rocksdb.RocksDbStorages;
 
 /**
  * Opens the logs of a node in a RocksDB database, which has its own directory. RocksDB
@@ -24,15 +14,9 @@ import io.omnipaxos.storage.format.NodeIdentity;
  * <p>
  * Requires {@code org.rocksdb:rocksdbjni} on the class path.
  */
-public final class RocksDbStorageFactory implements StorageFactory {
+public final class RocksDbStorageFactory extends StorageFactoryDecorator {
 
-	private final RocksDbDatabase database;
-
-	private final String cluster;
-
-	private final String storageId;
-
-	private final Set<String> open = ConcurrentHashMap.newKeySet();
+	private final RocksDbStorages storages;
 
 	/**
 	 * Opens the data of a node. Data without an owner become those of this node.
@@ -43,126 +27,18 @@ public final class RocksDbStorageFactory implements StorageFactory {
 	 * @throws StorageException if the directory can't be used, or is in use
 	 */
 	public RocksDbStorageFactory(Path directory, String cluster, NodeId node) {
-		this(RocksDbDatabase.open(directory), cluster, node);
+		this(new RocksDbStorages(directory, cluster, node));
 	}
 
-	RocksDbStorageFactory(RocksDbDatabase database, String cluster, NodeId node) {
-		this.cluster = cluster;
-		this.database = database;
-		try {
-			this.storageId = identify(node).storageId();
-		}
-		catch (RuntimeException ex) {
-			this.database.close();
-			throw ex;
-		}
-	}
-
-	private NodeIdentity identify(NodeId node) {
-		byte[] stored = this.database.get(Keys.IDENTITY);
-		if (stored == null) {
-			NodeIdentity drawn = NodeIdentity.begin(this.cluster, node, false, this.database);
-			this.database.write((batch) -> batch.put(this.database.logs(), Keys.IDENTITY, drawn.toBytes()));
-			return drawn;
-		}
-		NodeIdentity found = NodeIdentity.of(stored);
-		found.check(this.cluster, node);
-		return found;
-	}
-
-	private NodeIdentity identity() {
-		return NodeIdentity.of(Objects.requireNonNull(this.database.get(Keys.IDENTITY)));
+	private RocksDbStorageFactory(RocksDbStorages storages) {
+		super(storages);
+		this.storages = storages;
 	}
 
 	/** Returns where the logs are. */
 	@Override
 	public String toString() {
-		return "RocksDB in " + this.database;
-	}
-
-	@Override
-	public String storageId() {
-		return this.storageId;
-	}
-
-	@Override
-	public synchronized Storage open(String log) {
-		if (!this.open.add(log)) {
-			throw new StorageException("Log %s is open already".formatted(log), null);
-		}
-		try {
-			return new RocksDbStorage(this.database, LogRecord.of(this.database, log), () -> this.open.remove(log));
-		}
-		catch (RuntimeException ex) {
-			this.open.remove(log);
-			throw ex;
-		}
-	}
-
-	@Override
-	public Set<String> usedLogs() {
-		return this.database.iterate(this.database.logs(), LogRecord::used);
-	}
-
-	@Override
-	public Map<String, Integer> knownLogs() {
-		return this.database.iterate(this.database.logs(), (iterator) -> {
-			Map<String, Integer> logs = new HashMap<>();
-			for (iterator.seek(Keys.known("")); iterator.isValid() && Keys.isOfKnown(iterator.key()); iterator.next()) {
-				logs.put(Keys.nameOfKnown(iterator.key()), ByteBuffer.wrap(iterator.value()).getInt());
-			}
-			return logs;
-		});
-	}
-
-	@Override
-	public void rememberLogs(Map<String, Integer> logs) {
-		this.database.write((batch) -> {
-			for (Map.Entry<String, Integer> log : logs.entrySet()) {
-				batch.put(this.database.logs(), Keys.known(log.getKey()),
-						ByteBuffer.allocate(Integer.BYTES).putInt(log.getValue()).array());
-			}
-		});
-	}
-
-	@Override
-	public OptionalInt formatLevel() {
-		return OptionalInt.of(identity().formatLevel());
-	}
-
-	@Override
-	public void storeFormatLevel(int level) {
-		byte[] raised = identity().withFormatLevel(level).toBytes();
-		this.database.write((batch) -> batch.put(this.database.logs(), Keys.IDENTITY, raised));
-	}
-
-	@Override
-	public PeerStorageIds peersIn(int configurationId) {
-		return new StoredPeers(this.database, this.cluster, configurationId);
-	}
-
-	/** Closes the database. Storages that are still open fail from now on. */
-	@Override
-	public void close() {
-		this.database.close();
-	}
-
-	private record StoredPeers(RocksDbDatabase database, String cluster,
-			int configurationId) implements PeerStorageIds {
-
-		@Override
-		public Optional<String> peerStorageId(NodeId peer) {
-			return Optional.ofNullable(this.database.get(Keys.peer(this.configurationId, peer)))
-				.map((stored) -> NodeIdentity.of(stored).storageId());
-		}
-
-		@Override
-		public void rememberPeer(NodeId peer, String storageId) {
-			byte[] identity = new NodeIdentity(this.cluster, peer, storageId).toBytes();
-			this.database
-				.write((batch) -> batch.put(this.database.logs(), Keys.peer(this.configurationId, peer), identity));
-		}
-
+		return this.storages.toString();
 	}
 
 }

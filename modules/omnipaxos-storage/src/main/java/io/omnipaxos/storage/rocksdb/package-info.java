@@ -1,6 +1,4 @@
-/**
- * A log in RocksDB.
- */
+/** Logs in RocksDB. */
 @NullMarked
 package io.omnipaxos.storage.rocksdb;
 

@@ -14,11 +14,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.DirectoryProblem;
-import io.omnipaxos.storage.format.NodeData;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupReader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
+import io.omnipaxos.storage.internal.format.DirectoryProblem;
+import io.omnipaxos.storage.internal.format.NodeData;
 import io.omnipaxos.storage.internal.move.MoveStage;
 
 /** Writes a backup file, which only gets its name once it is complete. */

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeData.KnownPeer;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeData.KnownPeer;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import org.jspecify.annotations.Nullable;
 

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SharedStorage;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import io.omnipaxos.support.internal.shared.SharedLog;
 

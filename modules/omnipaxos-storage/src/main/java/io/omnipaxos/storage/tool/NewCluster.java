@@ -9,8 +9,8 @@ import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

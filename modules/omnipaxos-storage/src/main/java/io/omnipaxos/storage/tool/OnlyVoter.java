@@ -13,7 +13,7 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

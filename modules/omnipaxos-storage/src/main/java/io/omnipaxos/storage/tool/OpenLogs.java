@@ -11,8 +11,8 @@ import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.storage.format.Damage;
-import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.internal.format.Damage;
+import io.omnipaxos.storage.internal.format.NodeData;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 

@@ -13,15 +13,15 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.file.FileNodeData;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.storage.internal.file.FileNodeData;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
+import io.omnipaxos.storage.internal.jdbc.JdbcNodeData;
+import io.omnipaxos.storage.internal.jdbc.LastCommits;
 import io.omnipaxos.storage.internal.move.MoveStage;
+import io.omnipaxos.storage.internal.rocksdb.RocksDbNodeData;
 import io.omnipaxos.storage.internal.url.Passwords;
-import io.omnipaxos.storage.jdbc.H2Recovery;
-import io.omnipaxos.storage.jdbc.JdbcNodeData;
-import io.omnipaxos.storage.rocksdb.RocksDbNodeData;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +128,7 @@ record Place(String text, Login login) {
 	 * @param create whether H2 may create it
 	 */
 	DataSource dataSource(boolean create) {
-		H2Recovery.findLastCommits(this.text);
+		LastCommits.findLastCommits(this.text);
 		return new DriverDataSource(create ? this.text : existing(), this.login);
 	}
 

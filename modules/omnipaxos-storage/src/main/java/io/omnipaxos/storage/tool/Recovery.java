@@ -6,8 +6,8 @@ import java.util.List;
 
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import io.omnipaxos.support.internal.copy.Forks;
 

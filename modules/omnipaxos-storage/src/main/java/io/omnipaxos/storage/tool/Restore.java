@@ -10,9 +10,9 @@ import java.util.Random;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupReader;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
 /** Restores a backup as a {@linkplain NewHistory new history}. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.SharedLog;
 import io.omnipaxos.support.internal.shared.SqlFault;
 import io.omnipaxos.support.internal.shared.WorkflowTable;

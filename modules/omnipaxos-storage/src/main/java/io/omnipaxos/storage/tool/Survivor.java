@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeData;
 
 /**
  * The open storage of a stopped node.

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 import io.omnipaxos.core.model.Entry;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.move.MoveStage;
 
 /**

@@ -20,7 +20,7 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.storage.file.FileStorageFactory;
-import io.omnipaxos.storage.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeData;
 import io.omnipaxos.storage.internal.move.MoveStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

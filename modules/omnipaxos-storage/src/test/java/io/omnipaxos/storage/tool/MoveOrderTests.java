@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Random;
 
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.tool.MovedNode.EndedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

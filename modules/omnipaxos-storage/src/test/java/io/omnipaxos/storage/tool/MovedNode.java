@@ -15,8 +15,8 @@ import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageOp;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 
 import static io.omnipaxos.test.internal.storage.StorageSamples.command;

@@ -15,7 +15,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.ProposalId;
 import io.omnipaxos.storage.Storages;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.shared.Anchor;
 import io.omnipaxos.support.internal.shared.Batch;
 import io.omnipaxos.support.internal.shared.LogCursor;

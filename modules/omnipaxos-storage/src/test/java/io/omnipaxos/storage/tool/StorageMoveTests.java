@@ -24,7 +24,7 @@ import io.omnipaxos.core.storage.StoredState;
 import io.omnipaxos.storage.AnsweredAppends;
 import io.omnipaxos.storage.LoneNode;
 import io.omnipaxos.storage.Storages;
-import io.omnipaxos.storage.jdbc.Postgres;
+import io.omnipaxos.storage.internal.jdbc.Postgres;
 import io.omnipaxos.test.internal.storage.NaiveLog;
 import io.omnipaxos.test.internal.storage.SmallDisk;
 import org.junit.jupiter.api.Tag;

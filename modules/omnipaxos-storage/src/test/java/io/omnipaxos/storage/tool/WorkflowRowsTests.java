@@ -25,7 +25,7 @@ import io.omnipaxos.storage.Storages;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupReader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import io.omnipaxos.support.internal.copy.StateFormat;

@@ -25,12 +25,12 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageIdentityException;
-import io.omnipaxos.storage.file.FileNodeData;
-import io.omnipaxos.storage.file.FileStorageFactory;
-import io.omnipaxos.storage.format.DirectoryProblem;
-import io.omnipaxos.storage.format.NodeData;
-import io.omnipaxos.storage.format.NodeIdentity;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.storage.internal.file.FileNodeData;
+import io.omnipaxos.storage.internal.file.FileStorages;
+import io.omnipaxos.storage.internal.format.DirectoryProblem;
+import io.omnipaxos.storage.internal.format.NodeData;
+import io.omnipaxos.storage.internal.format.NodeIdentity;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -194,8 +194,8 @@ public final class SharedDirectory {
 				cause);
 	}
 
-	private FileStorageFactory openStorage() {
-		FileStorageFactory storage = openLog(this.path.resolve(LOG));
+	private FileStorages openStorage() {
+		FileStorages storage = openLog(this.path.resolve(LOG));
 		try {
 			// In a copy of the directory, it leads to the instances of the original.
 			Files.deleteIfExists(this.path.resolve(ADDRESS));
@@ -212,9 +212,9 @@ public final class SharedDirectory {
 	 * The other modes store the name of the application, which this directory has. A log
 	 * that was moved or restored from one of them gets the name in the settings.
 	 */
-	private FileStorageFactory openLog(Path log) {
+	private FileStorages openLog(Path log) {
 		try {
-			return FileStorageFactory.waitingForSpace(log, this.cluster, WRITER);
+			return FileStorages.waitingForSpace(log, this.cluster, WRITER);
 		}
 		catch (StorageIdentityException ex) {
 			try (NodeData data = new FileNodeData(log, null)) {
@@ -224,7 +224,7 @@ public final class SharedDirectory {
 				}
 				data.identify(found.withCluster(this.cluster));
 			}
-			return FileStorageFactory.waitingForSpace(log, this.cluster, WRITER);
+			return FileStorages.waitingForSpace(log, this.cluster, WRITER);
 		}
 	}
 

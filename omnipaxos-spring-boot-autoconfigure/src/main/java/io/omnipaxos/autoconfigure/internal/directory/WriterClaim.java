@@ -15,7 +15,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
-import io.omnipaxos.storage.file.FileStorageFactory;
+import io.omnipaxos.storage.internal.file.FileStorages;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,11 +62,11 @@ final class WriterClaim implements AutoCloseable {
 	 * @param timeout how long to wait for an answer
 	 * @throws StorageUnavailableException if another process writes
 	 */
-	static WriterClaim take(Path directory, Duration timeout, Supplier<FileStorageFactory> storage) {
+	static WriterClaim take(Path directory, Duration timeout, Supplier<FileStorages> storage) {
 		if (isAnswered(directory, timeout)) {
 			throw new StorageUnavailableException("Another process writes the log in " + directory, null);
 		}
-		FileStorageFactory opened = storage.get();
+		FileStorages opened = storage.get();
 		WriterClaim claim = new WriterClaim(directory, opened);
 		try {
 			// Otherwise, instances would keep replacing each other during a slow copy.
@@ -84,7 +84,7 @@ final class WriterClaim implements AutoCloseable {
 		return claim;
 	}
 
-	private static void shutOutWriter(Path directory, FileStorageFactory storage) {
+	private static void shutOutWriter(Path directory, FileStorages storage) {
 		try {
 			storage.shutOutEarlierOwner();
 		}

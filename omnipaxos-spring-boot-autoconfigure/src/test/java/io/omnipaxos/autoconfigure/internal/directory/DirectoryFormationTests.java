@@ -25,8 +25,8 @@ import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.storage.file.FileStorageFactory;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
+import io.omnipaxos.storage.internal.file.FileStorages;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.test.internal.Timings;
 import org.junit.jupiter.api.AfterEach;
@@ -125,12 +125,12 @@ class DirectoryFormationTests {
 
 	@Test
 	void aLogFromAnotherModeIsOnlyAcceptedWithTheNameOfTheApplication() {
-		new FileStorageFactory(this.path.resolve("shop/log"), "shop", SharedDirectory.WRITER).close();
-		new FileStorageFactory(this.path.resolve("books/log"), "shop", SharedDirectory.WRITER).close();
+		new FileStorages(this.path.resolve("shop/log"), "shop", SharedDirectory.WRITER).close();
+		new FileStorages(this.path.resolve("books/log"), "shop", SharedDirectory.WRITER).close();
 
 		new SharedDirectory(this.path.resolve("shop"), "omnipaxos").claim().close();
 
-		new FileStorageFactory(this.path.resolve("shop/log"), "omnipaxos", SharedDirectory.WRITER).close();
+		new FileStorages(this.path.resolve("shop/log"), "omnipaxos", SharedDirectory.WRITER).close();
 		assertThatExceptionOfType(StorageIdentityException.class)
 			.isThrownBy(new SharedDirectory(this.path.resolve("books"), "omnipaxos")::claim);
 	}
@@ -141,7 +141,7 @@ class DirectoryFormationTests {
 		ApplicationName books = new ApplicationName("books", "books", Origin.NAME);
 		SharedDirectory.of(this.path, books, "omnipaxos").claim().close();
 		MachineDirectory restored = new MachineDirectory(this.path.resolve("kv"));
-		new FileStorageFactory(restored.log(), "kv", SharedDirectory.WRITER).close();
+		new FileStorages(restored.log(), "kv", SharedDirectory.WRITER).close();
 		restored.markUnclaimed("kv");
 
 		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class).isThrownBy(() -> directoryOf(shop))
@@ -157,7 +157,7 @@ class DirectoryFormationTests {
 		ApplicationName shop = new ApplicationName("shop", "shop", Origin.NAME);
 		Path folder = this.path.resolve("shop");
 		String restored;
-		try (FileStorageFactory storage = new FileStorageFactory(folder, "shop", SharedDirectory.WRITER)) {
+		try (FileStorages storage = new FileStorages(folder, "shop", SharedDirectory.WRITER)) {
 			restored = storage.storageId();
 		}
 
@@ -274,8 +274,8 @@ class DirectoryFormationTests {
 	@Test
 	void anInstanceThatCopiesTheLogKeepsOthersOut() throws IOException {
 		Files.writeString(this.path.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
-		FileStorageFactory slow = Mockito
-			.spy(new FileStorageFactory(this.path.resolve("log"), "shop", SharedDirectory.WRITER));
+		FileStorages slow = Mockito
+			.spy(new FileStorages(this.path.resolve("log"), "shop", SharedDirectory.WRITER));
 		Mockito.doAnswer((copy) -> {
 			assertThatExceptionOfType(StorageUnavailableException.class)
 				.isThrownBy(new SharedDirectory(this.path, "shop", Patience.LIMIT)::claim)

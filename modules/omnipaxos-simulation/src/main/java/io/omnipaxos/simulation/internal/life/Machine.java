@@ -31,8 +31,8 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.simulation.internal.disk.SimulatedDisk;
 import io.omnipaxos.simulation.internal.jvm.SimulatedProcess;
 import io.omnipaxos.simulation.internal.network.SimulatedNetwork;
-import io.omnipaxos.storage.file.FileNodeData;
 import io.omnipaxos.storage.file.FileStorageFactory;
+import io.omnipaxos.storage.internal.file.FileNodeData;
 import io.omnipaxos.storage.tool.StorageTool;
 import io.omnipaxos.support.internal.shared.SharedStorage;
 

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.storage.format.DirectoryProblem;
 import io.omnipaxos.storage.internal.disk.Disk;
+import io.omnipaxos.storage.internal.format.DirectoryProblem;
 
 /**
  * The scheduled backups of one node, in a directory that may have other files too. The

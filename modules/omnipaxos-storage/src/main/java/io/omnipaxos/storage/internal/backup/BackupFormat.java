@@ -2,7 +2,7 @@ package io.omnipaxos.storage.internal.backup;
 
 import java.nio.charset.StandardCharsets;
 
-import io.omnipaxos.storage.format.EntryBlock;
+import io.omnipaxos.storage.internal.format.EntryBlock;
 
 /** The constants of the format. */
 final class BackupFormat {

@@ -25,7 +25,7 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
-import io.omnipaxos.storage.format.EntryBlock;
+import io.omnipaxos.storage.internal.format.EntryBlock;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import io.omnipaxos.support.internal.format.FormatLevels;

@@ -15,7 +15,7 @@ import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.model.SnapshotId;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StoredSnapshot;
-import io.omnipaxos.storage.jdbc.JdbcSharedStorage;
+import io.omnipaxos.storage.internal.jdbc.JdbcSharedStorage;
 import io.omnipaxos.support.internal.copy.LogSink;
 import io.omnipaxos.support.internal.copy.LogStart;
 import io.omnipaxos.support.internal.shared.Batch;

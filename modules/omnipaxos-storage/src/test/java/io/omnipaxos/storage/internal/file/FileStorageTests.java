@@ -1,0 +1,20 @@
+package io.omnipaxos.storage.internal.file;
+
+import java.nio.file.Path;
+
+import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.test.internal.storage.DurableStorageContractTests;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileStorageTests extends DurableStorageContractTests {
+
+	@TempDir
+	private Path directory;
+
+	@Override
+	protected StorageFactory openFactory(String cluster, NodeId node) {
+		return new FileStorages(this.directory.resolve("node"), cluster, node);
+	}
+
+}
