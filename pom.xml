@@ -75,11 +75,6 @@
 		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
-		<!--
-			The modules share types that are deprecated for users. Code that users copy must do without them, and turns this on.
-			What is deprecated for removal fails every module.
-		-->
-		<lint.deprecation>-deprecation</lint.deprecation>
 		<!-- What Surefire and Failsafe run, by tag. The profile "full" adds what takes longer. -->
 		<groups>!(full | long | protocol)</groups>
 		<!-- What tests print is in target/*-reports. The build only shows failures, and a summary. -->
@@ -250,7 +245,7 @@
 						<parameters>true</parameters>
 						<showWarnings>true</showWarnings>
 						<compilerArgs>
-							<arg>-Xlint:all,-processing,-serial,${lint.deprecation}</arg>
+							<arg>-Xlint:all,-processing,-serial</arg>
 							<!-- A broken link would otherwise only stop the Javadoc of a release. -->
 							<arg>-Xdoclint:reference/protected</arg>
 							<arg>-Werror</arg>

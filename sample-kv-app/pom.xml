@@ -12,7 +12,6 @@
 	<description>The key-value store of the tutorial.</description>
 
 	<properties>
-		<lint.deprecation>deprecation</lint.deprecation>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 	</properties>
 

@@ -88,15 +88,20 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring-boot-autoconfigure",
 					List.of("io.omnipaxos.support.internal.copy", "io.omnipaxos.node.internal.backup",
 							"io.omnipaxos.storage.internal.backup", "io.omnipaxos.storage.internal.move",
-							"io.omnipaxos.storage.internal.url", "io.omnipaxos.storage.internal.format", "io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.jdbc", "io.omnipaxos.storage.internal.rocksdb", "io.omnipaxos.node.internal.inspect",
+							"io.omnipaxos.storage.internal.url", "io.omnipaxos.storage.internal.format",
+							"io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.jdbc",
+							"io.omnipaxos.storage.internal.rocksdb", "io.omnipaxos.node.internal.inspect",
 							"io.omnipaxos.work.internal", "io.omnipaxos.support.internal.shared",
 							"io.omnipaxos.node.internal.shared", "io.omnipaxos.spring.internal",
-							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.tables",
-							"io.omnipaxos.support.internal.repair", "io.omnipaxos.storage.internal.repair",
-							"io.omnipaxos.node.internal.repair")), //
+							"io.omnipaxos.spring.internal.jdbc", "io.omnipaxos.spring.internal.work",
+							"io.omnipaxos.spring.internal.leader", "io.omnipaxos.spring.internal.integration",
+							"io.omnipaxos.spring.internal.shedlock", "io.omnipaxos.http.internal.address",
+							"io.omnipaxos.spring.internal.tables", "io.omnipaxos.support.internal.repair",
+							"io.omnipaxos.storage.internal.repair", "io.omnipaxos.node.internal.repair")), //
 			Map.entry("omnipaxos-spring-boot-test", List.of("io.omnipaxos.spring.internal.tables")), //
 			Map.entry("omnipaxos-simulation",
-					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared", "io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.format")), //
+					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.internal.shared",
+							"io.omnipaxos.storage.internal.file", "io.omnipaxos.storage.internal.format")), //
 			Map.entry("omnipaxos-spring-boot-starter-cache",
 					List.of("io.omnipaxos.spring.internal", "io.omnipaxos.node.state.internal")), //
 			Map.entry("omnipaxos-spring-boot-starter-bucket4j", List.of("io.omnipaxos.node.state.internal")), //
@@ -109,7 +114,8 @@ class ModuleRulesTests {
 			Map.entry("omnipaxos-spring",
 					List.of("io.omnipaxos.support.internal.shared", "io.omnipaxos.node.lock.internal",
 							"io.omnipaxos.node.internal.backup", "io.omnipaxos.node.internal.inspect",
-							"io.omnipaxos.node.health.internal", "io.omnipaxos.work.internal")));
+							"io.omnipaxos.node.health.internal", "io.omnipaxos.node.state.internal",
+							"io.omnipaxos.work.internal")));
 
 	private static final String H2 = "io.omnipaxos.support.internal.h2";
 
@@ -175,11 +181,11 @@ class ModuleRulesTests {
 	void internalPackagesAreKnownInTheirModuleOnly(String module) {
 		List<String> rooms = KNOWN_ROOMS.get(module);
 		String own = "io.omnipaxos." + rooms.get(rooms.size() - 1) + "..";
-		String[] allowed = Stream
-			.concat(Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..",
-					"io.omnipaxos.node.internal.release", "io.omnipaxos.support.internal.format",
-					"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text", H2),
-					SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
+		String[] allowed = Stream.concat(
+				Stream.of(own, "io.omnipaxos.objects..", "io.omnipaxos.test..", "io.omnipaxos.node.internal.release",
+						"io.omnipaxos.node.internal.place", "io.omnipaxos.support.internal.format",
+						"io.omnipaxos.support.internal.threads", "io.omnipaxos.support.internal.text", H2),
+				SHARED_INTERNALS.getOrDefault(module, List.of()).stream())
 			.toArray(String[]::new);
 		noClasses()
 			.should(dependOnClassesThat(
@@ -202,9 +208,9 @@ class ModuleRulesTests {
 			.filter((name) -> name.contains(".internal.") && log.contain(name))
 			.map((name) -> name.replaceAll(".*\\.|\\$.*", ""))
 			.distinct()).containsExactlyInAnyOrder("AppendBudget", "ClockAnswer", "DefaultReplicatedLog", "EventWatch",
-					"HistoryLostException", "LogSubscription", "Participants", "PendingAppend", "PieceListener",
-					"Replica", "ReplicaView", "RequestGate", "Room", "Pieces", "StateFollower", "StateKeeper",
-					"Subscriptions", "WriteBarrier");
+					"HistoryLostException", "LogPlace", "LogSubscription", "Participants", "PendingAppend",
+					"PieceListener", "ProjectedLog", "Replica", "ReplicaView", "RequestGate", "Room", "Pieces",
+					"StateFollower", "StateKeeper", "Subscriptions", "WriteBarrier");
 	}
 
 	/**

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Streams are read by separate threads, not by those of the server's executor.
  */
-public final class PeerStreamHandler implements HttpHandler {
+final class PeerStreamHandler implements HttpHandler {
 
 	private static final Logger logger = LoggerFactory.getLogger(PeerStreamHandler.class);
 
@@ -28,7 +28,7 @@ public final class PeerStreamHandler implements HttpHandler {
 
 	private final ExecutorService threads = PeerStreams.threads("omnipaxos-request");
 
-	public PeerStreamHandler(PeerStreams streams) {
+	PeerStreamHandler(PeerStreams streams) {
 		this.streams = streams;
 	}
 

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.http.internal.address.Loopback;
 import io.omnipaxos.http.internal.founding.Founding;
 import io.omnipaxos.http.internal.founding.GreetingExchange;
 import io.omnipaxos.http.internal.founding.OtherCluster;

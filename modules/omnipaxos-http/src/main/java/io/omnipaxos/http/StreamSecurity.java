@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
+import io.omnipaxos.http.internal.address.Loopback;
 import org.jspecify.annotations.Nullable;
 
 /**

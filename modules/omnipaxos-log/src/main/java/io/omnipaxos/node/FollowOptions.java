@@ -2,6 +2,7 @@ package io.omnipaxos.node;
 
 import java.time.Duration;
 
+import io.omnipaxos.support.internal.threads.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /** Options for following a log. Immutable; start with {@link #DEFAULT}. */

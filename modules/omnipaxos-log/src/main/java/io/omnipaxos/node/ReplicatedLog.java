@@ -111,15 +111,6 @@ public interface ReplicatedLog<T> {
 	LogIndexes indexes();
 
 	/**
-	 * Identifies a position in this log, and the log that it belongs to.
-	 * @param index index of the next entry, at most the decided index
-	 * @deprecated only for the modules of this library. To resume after a restart, store
-	 * the text of {@link #position(long)}, and pass it to {@link #watch(String, Watcher)}
-	 */
-	@Deprecated(since = "0.1.0")
-	LogPlace place(long index);
-
-	/**
 	 * Completes with an index below which all appends are that completed on any node
 	 * before this call. This node has decided that many entries by then. Requires one
 	 * exchange between the leader and its followers, which concurrent barriers share, and
@@ -228,16 +219,6 @@ public interface ReplicatedLog<T> {
 	 * @return whether there is such a listener
 	 */
 	boolean resume(String subscription);
-
-	/**
-	 * Combines entries like a snapshot does, without changing the log.
-	 * @param entries consecutive entries of the log
-	 * @return the result of the log's snapshotter, or nothing if it has none
-	 * @deprecated only for the modules of this library. Call your {@link Snapshotter}
-	 * instead
-	 */
-	@Deprecated(since = "0.1.0")
-	Optional<Object> fold(List<T> entries);
 
 	/**
 	 * Drops the entries below {@code index} on every node. Only works at the leader, and

@@ -3,6 +3,7 @@ package io.omnipaxos.node;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.node.TestCluster.resultOf;
@@ -16,7 +17,8 @@ class LogIdentityTests {
 		try (TestCluster cluster = TestCluster.of(2)) {
 			cluster.start(new NodeId(1));
 			ReplicatedLog<String> log = cluster.log(new NodeId(1));
-			CompletableFuture<String> identity = log.append("first").thenApply((appended) -> log.place(0).log());
+			CompletableFuture<String> identity = log.append("first")
+				.thenApply((appended) -> ProjectedLog.of(log).place(0).log());
 			cluster.start(new NodeId(2));
 
 			assertThat(resultOf(identity)).isNotEmpty();

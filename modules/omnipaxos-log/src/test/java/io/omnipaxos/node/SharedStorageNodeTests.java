@@ -26,6 +26,7 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageUnavailableException;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import io.omnipaxos.node.internal.server.Participants;
@@ -278,7 +279,7 @@ class SharedStorageNodeTests {
 		for (Server reader : List.of(paused, start())) {
 			assertThat(reader.read()).containsExactly(texts.get(0), texts.get(1), "c", "d");
 			assertThat(reader.log.indexes().compacted()).isEqualTo(3);
-			assertThat(reader.log.place(3)).isEqualTo(writer.log.place(3));
+			assertThat(ProjectedLog.of(reader.log).place(3)).isEqualTo(ProjectedLog.of(writer.log).place(3));
 		}
 	}
 

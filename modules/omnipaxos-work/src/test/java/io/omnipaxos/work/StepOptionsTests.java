@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.test.internal.Patience;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.data.Step;

@@ -18,9 +18,9 @@ import io.omnipaxos.node.health.NodeHealth;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.server.InstanceReport;
 import io.omnipaxos.node.internal.server.Participants;
-import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.spring.internal.tables.NodeTables;
 import io.omnipaxos.support.internal.format.FormatLevels;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;

@@ -1,8 +1,8 @@
 package io.omnipaxos.autoconfigure.http;
 
 import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.http.Loopback;
 import io.omnipaxos.http.StreamSecurity;
+import io.omnipaxos.http.internal.address.Loopback;
 import io.omnipaxos.node.OmniPaxosConfig;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,8 +1,8 @@
 package io.omnipaxos.autoconfigure.lock;
 
 import io.omnipaxos.spring.OnLeader;
-import io.omnipaxos.spring.OnLeaderConfiguration;
-import io.omnipaxos.spring.integration.LeaderEvents;
+import io.omnipaxos.spring.internal.integration.LeaderEvents;
+import io.omnipaxos.spring.internal.leader.OnLeaderConfiguration;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

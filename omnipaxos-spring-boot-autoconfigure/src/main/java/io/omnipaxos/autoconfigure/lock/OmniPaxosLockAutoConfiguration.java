@@ -5,9 +5,9 @@ import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.LateLogs;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;
-import io.omnipaxos.spring.integration.ClusterLockRegistry;
-import io.omnipaxos.spring.integration.ClusterMetadataStore;
-import io.omnipaxos.spring.shedlock.ClusterLockProvider;
+import io.omnipaxos.spring.internal.integration.ClusterLockRegistry;
+import io.omnipaxos.spring.internal.integration.ClusterMetadataStore;
+import io.omnipaxos.spring.internal.shedlock.ClusterLockProvider;
 import net.javacrumbs.shedlock.core.LockProvider;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -16,7 +16,7 @@ import org.springframework.util.ClassUtils;
 class LibraryStateRuntimeHints implements RuntimeHintsRegistrar {
 
 	private static final List<String> STATES = List.of("io.omnipaxos.node.lock.LockTable",
-			"io.omnipaxos.spring.integration.MetadataTable");
+			"io.omnipaxos.spring.internal.integration.MetadataTable");
 
 	/** It is missing if the application excludes {@code omnipaxos-work}. */
 	private static final String WORK_STATE = "io.omnipaxos.work.internal.state.WorkTable";

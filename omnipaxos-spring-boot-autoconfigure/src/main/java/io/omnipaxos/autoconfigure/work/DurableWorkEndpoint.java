@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 
 import io.omnipaxos.autoconfigure.actuate.OperationAnswer;
 import io.omnipaxos.node.state.RequestIdReusedException;
-import io.omnipaxos.node.wire.ForeignText;
-import io.omnipaxos.spring.work.DurableMethods;
+import io.omnipaxos.spring.internal.work.DurableMethods;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.StepStatus;
 import io.omnipaxos.work.WorkFilter;

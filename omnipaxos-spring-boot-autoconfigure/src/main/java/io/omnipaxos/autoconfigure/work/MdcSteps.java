@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.StepTracing;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.omnipaxos.autoconfigure.work;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
-import io.omnipaxos.spring.work.DurableMethods;
+import io.omnipaxos.spring.internal.work.DurableMethods;
 import io.omnipaxos.work.WorkRunner;
 
 import org.springframework.beans.factory.ObjectProvider;

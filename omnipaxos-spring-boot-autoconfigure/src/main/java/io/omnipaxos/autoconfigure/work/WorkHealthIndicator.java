@@ -3,7 +3,7 @@ package io.omnipaxos.autoconfigure.work;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.spring.work.DurableMethods;
+import io.omnipaxos.spring.internal.work.DurableMethods;
 import io.omnipaxos.work.DurableWork;
 
 import org.springframework.boot.health.contributor.Health;

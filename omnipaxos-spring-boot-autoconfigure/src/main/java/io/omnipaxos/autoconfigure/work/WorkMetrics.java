@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.omnipaxos.spring.work.DurableMethods;
+import io.omnipaxos.spring.internal.work.DurableMethods;
 import io.omnipaxos.work.DurableWork;
 import io.omnipaxos.work.WorkStatus.State;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import org.jspecify.annotations.Nullable;

@@ -90,7 +90,7 @@ class NativeEntriesTests {
 	void whatTheLibraryKeepsOfItsOwnIsReadAndWritten() throws ClassNotFoundException {
 		assertThatIsBound(Class.forName("io.omnipaxos.node.lock.LockTable$Take"), "ticket");
 		assertThatIsBound(Class.forName("io.omnipaxos.node.lock.LockTable$Taken"), "granted");
-		assertThatIsBound(Class.forName("io.omnipaxos.spring.integration.MetadataTable$Put"), "key");
+		assertThatIsBound(Class.forName("io.omnipaxos.spring.internal.integration.MetadataTable$Put"), "key");
 		assertThat(RuntimeHintsPredicates.reflection()
 			.onType(Class.forName("io.omnipaxos.node.lock.LockTable$Grant"))
 			.withMemberCategory(MemberCategory.ACCESS_DECLARED_FIELDS)).accepts(this.hints);

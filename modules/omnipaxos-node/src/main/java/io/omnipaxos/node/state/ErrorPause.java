@@ -2,7 +2,7 @@ package io.omnipaxos.node.state;
 
 import java.time.Duration;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 
 /**
  * How long to wait before a state is rebuilt after an error. The wait increases with each

@@ -6,9 +6,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.internal.follow.StateFollower;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 
 /**
  * Passes the events of a state to a listener.
@@ -85,7 +86,8 @@ final class EventFeed<E> implements StateFollower<byte[]> {
 			long index) {
 		Predicate<String> wanted = (event) -> known.mayBe(event, types);
 		Published last = events.last(index, wanted);
-		return new LogPlace(log.place(index).log(), (last != null) ? last.key() : "", index >= events.first(wanted));
+		return new LogPlace(ProjectedLog.of(log).place(index).log(), (last != null) ? last.key() : "",
+				index >= events.first(wanted));
 	}
 
 }

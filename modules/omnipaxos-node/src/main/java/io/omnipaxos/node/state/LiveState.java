@@ -17,7 +17,6 @@ import io.omnipaxos.core.LogSealedException;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.SnapshotInput;
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
@@ -26,6 +25,7 @@ import io.omnipaxos.node.Watcher;
 import io.omnipaxos.node.internal.follow.PieceListener;
 import io.omnipaxos.node.internal.follow.Subscriptions;
 import io.omnipaxos.node.internal.heap.Room;
+import io.omnipaxos.node.internal.place.LogPlace;
 import io.omnipaxos.node.internal.server.DefaultReplicatedLog;
 import io.omnipaxos.node.state.StateEntry.Called;
 import io.omnipaxos.node.state.StateEntry.Closed;
@@ -33,6 +33,7 @@ import io.omnipaxos.node.state.StateEntry.Due;
 import io.omnipaxos.node.state.StateEntry.Pause;
 import io.omnipaxos.node.state.StateEntry.Submission;
 import io.omnipaxos.node.state.StateStatus.Condition;
+import io.omnipaxos.node.state.internal.EventPlaces;
 import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <S> type of the state
  */
-final class LiveState<S> implements Replicated<S>, PieceListener<byte[]> {
+final class LiveState<S> implements Replicated<S>, EventPlaces, PieceListener<byte[]> {
 
 	private static final Logger logger = LoggerFactory.getLogger(LiveState.class);
 

@@ -11,7 +11,6 @@ import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.core.LogSealedException;
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.OutcomeUnknownException;
 import io.omnipaxos.node.ReplicaStoppedException;
@@ -218,21 +217,6 @@ public interface Replicated<S> {
 	 * @throws IllegalArgumentException if the state has no events of that class
 	 */
 	CompletableFuture<String> eventPosition(Class<?> type, long index);
-
-	/**
-	 * Identifies a position among the events of some classes, and the history that it
-	 * belongs to.
-	 * @param types as for {@link #followEvents(Set, long, EventsListener, FollowOptions)}
-	 * @param index index of the next command
-	 * @return future of the position, once this node has applied all commands before it.
-	 * Its {@linkplain LogPlace#entry() entry} is the {@linkplain Event#key() key} of the
-	 * last event before it, or an empty text if there was none
-	 * @deprecated only for the modules of this library. To resume after a restart, store
-	 * the text of {@link #eventPosition(Class, long)}, and pass it to
-	 * {@link #watchEvents(Class, String, Watcher)}
-	 */
-	@Deprecated(since = "0.1.0")
-	CompletableFuture<LogPlace> place(Set<? extends Class<?>> types, long index);
 
 	/**
 	 * Returns the effects, which call other services for {@linkplain Applied#publish

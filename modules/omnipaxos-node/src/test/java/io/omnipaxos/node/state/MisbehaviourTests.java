@@ -250,7 +250,7 @@ class MisbehaviourTests {
 
 		@Override
 		public Locale applyTo(Notes notes, Applied at) {
-			return new Locale("no", "NO", "NY");
+			return Locale.of("no", "NO", "NY");
 		}
 
 	}

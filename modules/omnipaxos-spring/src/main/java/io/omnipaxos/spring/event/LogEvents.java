@@ -8,10 +8,11 @@ import java.util.function.Function;
 import io.omnipaxos.core.LogEntry;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class LogEvents<T> implements LogListener<T>, Source {
 
 	private static final long MAX_BYTES = 4 << 20;
 
-	private final ReplicatedLog<T> log;
+	private final ProjectedLog<T> log;
 
 	private final EventMethods methods;
 
@@ -40,7 +41,7 @@ final class LogEvents<T> implements LogListener<T>, Source {
 	private long next = -1;
 
 	LogEvents(ReplicatedLog<T> log, EventMethods methods, Function<Source, Projector> projector) {
-		this.log = log;
+		this.log = ProjectedLog.of(log);
 		this.methods = methods;
 		this.projector = projector.apply(this);
 	}
@@ -126,7 +127,7 @@ final class LogEvents<T> implements LogListener<T>, Source {
 	}
 
 	@Override
-	public ReplicatedLog<?> log() {
+	public ProjectedLog<?> log() {
 		return this.log;
 	}
 

@@ -1,6 +1,6 @@
 package io.omnipaxos.spring.event;
 
-import io.omnipaxos.node.LogPlace;
+import io.omnipaxos.node.internal.place.LogPlace;
 import org.jspecify.annotations.Nullable;
 
 /**

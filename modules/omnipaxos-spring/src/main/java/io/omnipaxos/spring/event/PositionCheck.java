@@ -1,10 +1,10 @@
 package io.omnipaxos.spring.event;
 
 import io.omnipaxos.core.LogIndexes;
-import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.health.HealthCode;
 import io.omnipaxos.node.health.HealthReason;
 import io.omnipaxos.node.internal.backup.RestoredLogs;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.spring.internal.EmptyStartGuard;
 import io.omnipaxos.spring.internal.EmptyStartGuard.Origin;
 import io.omnipaxos.spring.internal.PositionWatch;
@@ -28,7 +28,7 @@ record PositionCheck(String name, Positions positions, Source source, EmptyStart
 	private static final Logger logger = LoggerFactory.getLogger(PositionCheck.class);
 
 	@Override
-	public ReplicatedLog<?> log() {
+	public ProjectedLog<?> log() {
 		return this.source.log();
 	}
 

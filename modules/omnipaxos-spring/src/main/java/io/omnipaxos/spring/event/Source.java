@@ -6,10 +6,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
 import io.omnipaxos.node.internal.inspect.PlainLogs;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.StateCopy;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ interface Source {
 	int PATIENCE_SECONDS = 5;
 
 	/** Returns the log to which the positions refer. */
-	ReplicatedLog<?> log();
+	ProjectedLog<?> log();
 
 	/** Returns what passes its events to the projection. */
 	Projector projector();

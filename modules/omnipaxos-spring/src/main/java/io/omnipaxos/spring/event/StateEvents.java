@@ -5,13 +5,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 import io.omnipaxos.node.FollowOptions;
-import io.omnipaxos.node.LogPlace;
-import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Subscription;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateCopy;
+import io.omnipaxos.node.state.internal.EventPlaces;
 
 /** Passes the events of a state to a projection. */
 final class StateEvents implements EventsListener<Object>, Source {
@@ -55,8 +56,8 @@ final class StateEvents implements EventsListener<Object>, Source {
 	}
 
 	@Override
-	public ReplicatedLog<?> log() {
-		return this.state.log();
+	public ProjectedLog<?> log() {
+		return ProjectedLog.of(this.state.log());
 	}
 
 	@Override
@@ -66,16 +67,20 @@ final class StateEvents implements EventsListener<Object>, Source {
 
 	@Override
 	public LogPlace place(long index) {
-		LogPlace place = Source.answer(this.state.place(this.types, index));
+		LogPlace place = placeAmong(this.types, index);
 		// Otherwise, there may have been an event that is no longer kept.
 		boolean none = place.entry().isEmpty() && place.complete();
 		return none ? new LogPlace(place.log(), NONE, true) : place;
 	}
 
 	/** Another release of the projection may have processed other types of events. */
+	private LogPlace placeAmong(Set<? extends Class<?>> events, long index) {
+		return Source.answer(((EventPlaces) this.state).place(events, index));
+	}
+
 	@Override
 	public LogPlace placeAfterEntry(Position position) {
-		LogPlace ofAny = Source.answer(this.state.place(this.state.events(), position.afterEntry()));
+		LogPlace ofAny = placeAmong(this.state.events(), position.afterEntry());
 		return position.isProvenBy(ofAny) ? ofAny : place(position.afterEntry());
 	}
 

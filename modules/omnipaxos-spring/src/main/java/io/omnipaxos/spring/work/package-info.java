@@ -1,4 +1,4 @@
-/** Runs methods with {@link io.omnipaxos.work.Durable} of an application's beans. */
+/** Schedules for durable methods. */
 @NullMarked
 package io.omnipaxos.spring.work;
 

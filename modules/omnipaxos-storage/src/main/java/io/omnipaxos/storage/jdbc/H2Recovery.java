@@ -15,8 +15,8 @@ public final class H2Recovery {
 	}
 
 	/**
-	 * Searches for the last commits of a database. Does nothing if the database is already
-	 * open, was closed properly, is encrypted, or is not a file of H2.
+	 * Searches for the last commits of a database. Does nothing if the database is
+	 * already open, was closed properly, is encrypted, or is not a file of H2.
 	 * <p>
 	 * A connection pool with H2's driver gets another driver, which repeats the search
 	 * whenever H2 opens the file.
@@ -28,8 +28,8 @@ public final class H2Recovery {
 	}
 
 	/**
-	 * Searches once for the last commits of a database. {@link H2CommitFinder} repeats the
-	 * search whenever H2 opens the file.
+	 * Searches once for the last commits of a database. {@link H2CommitFinder} repeats
+	 * the search whenever H2 opens the file.
 	 * @param url URL of the database
 	 */
 	public static void findLastCommits(String url) {

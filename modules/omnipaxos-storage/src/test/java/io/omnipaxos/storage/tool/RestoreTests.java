@@ -21,13 +21,14 @@ import io.omnipaxos.core.message.NodeMessage.Question;
 import io.omnipaxos.core.message.ReadMessage.BarrierRequest;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.node.EntryType;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.MemberChange;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.TransportDecorator;
 import io.omnipaxos.node.UnknownPositionException;
 import io.omnipaxos.node.internal.backup.RestoredLogs;
 import io.omnipaxos.node.internal.backup.RunningLogs;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.storage.internal.backup.BackupHeader;
 import io.omnipaxos.storage.internal.backup.BackupWriter;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
@@ -160,8 +161,9 @@ class RestoreTests {
 		assertThat(this.restored.read(7, PRICES)).isEqualTo("12");
 		assertThat(this.restored.node(7).log(ORDERS).read(1)).isEqualTo(this.original.node(1).log(ORDERS).read(1));
 		for (EntryType<String> log : List.of(ORDERS, PRICES)) {
-			LogPlace before = this.original.node(1).log(log).place(2);
-			assertThat(this.restored.node(7).log(log).place(2).log()).isNotEmpty().isNotEqualTo(before.log());
+			LogPlace before = ProjectedLog.of(this.original.node(1).log(log)).place(2);
+			assertThat(ProjectedLog.of(this.restored.node(7).log(log)).place(2).log()).isNotEmpty()
+				.isNotEqualTo(before.log());
 			assertThat(RestoredLogs.restoredLength(this.original.node(1).log(log))).isZero();
 		}
 	}

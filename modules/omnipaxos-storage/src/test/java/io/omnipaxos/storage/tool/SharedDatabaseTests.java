@@ -12,8 +12,9 @@ import java.util.Map;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageIdentityException;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.MemberChange;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.storage.Storages;
 import io.omnipaxos.storage.internal.format.NodeData;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
@@ -87,8 +88,8 @@ class SharedDatabaseTests {
 		this.before.append(1, ORDERS, large, large);
 		assertThat(this.before.node(1).log(ORDERS).snapshot(true)).succeedsWithin(PATIENCE);
 		this.before.append(1, ORDERS, large, "c", large);
-		LogPlace order = this.before.node(1).log(ORDERS).place(6);
-		LogPlace price = this.before.node(1).log(PRICES).place(1);
+		LogPlace order = ProjectedLog.of(this.before.node(1).log(ORDERS)).place(6);
+		LogPlace price = ProjectedLog.of(this.before.node(1).log(PRICES)).place(1);
 		this.before.stop();
 
 		succeeds("move", this.before.place(1), database());
@@ -101,8 +102,8 @@ class SharedDatabaseTests {
 
 		this.after.start(1).append(1, ORDERS, "d");
 		assertThat(this.after.read(1, ORDERS)).isEqualTo("ab" + large.repeat(3) + "c" + large + "d");
-		assertThat(this.after.node(1).log(ORDERS).place(6)).isEqualTo(order);
-		assertThat(this.after.node(1).log(PRICES).place(1)).isEqualTo(price);
+		assertThat(ProjectedLog.of(this.after.node(1).log(ORDERS)).place(6)).isEqualTo(order);
+		assertThat(ProjectedLog.of(this.after.node(1).log(PRICES)).place(1)).isEqualTo(price);
 	}
 
 	private List<String> unclaimed() {

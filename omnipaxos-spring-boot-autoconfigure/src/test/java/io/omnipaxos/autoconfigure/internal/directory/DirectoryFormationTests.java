@@ -274,8 +274,7 @@ class DirectoryFormationTests {
 	@Test
 	void anInstanceThatCopiesTheLogKeepsOthersOut() throws IOException {
 		Files.writeString(this.path.resolve("writer"), WriterToken.of(ProcessHandle.current().pid()));
-		FileStorages slow = Mockito
-			.spy(new FileStorages(this.path.resolve("log"), "shop", SharedDirectory.WRITER));
+		FileStorages slow = Mockito.spy(new FileStorages(this.path.resolve("log"), "shop", SharedDirectory.WRITER));
 		Mockito.doAnswer((copy) -> {
 			assertThatExceptionOfType(StorageUnavailableException.class)
 				.isThrownBy(new SharedDirectory(this.path, "shop", Patience.LIMIT)::claim)

@@ -1,8 +1,8 @@
 package io.omnipaxos.sample.kv.order;
 
-import io.omnipaxos.node.wire.ForeignText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.log.LogFormatUtils;
 
 /** Stands for another service. It declines payments whose text is "declined". */
 final class Bank {
@@ -17,7 +17,7 @@ final class Bank {
 		if (payment.equals("declined")) {
 			throw new DeclinedException();
 		}
-		logger.info("Transfer {}: {}", key, ForeignText.of(payment));
+		logger.info("Transfer {}: {}", key, LogFormatUtils.formatValue(payment, true));
 	}
 
 	/** Another attempt would have the same result. */

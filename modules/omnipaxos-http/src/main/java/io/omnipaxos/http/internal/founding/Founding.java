@@ -29,7 +29,7 @@ import io.omnipaxos.http.internal.receiving.PeerRequest;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import io.omnipaxos.support.internal.text.Urls;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;

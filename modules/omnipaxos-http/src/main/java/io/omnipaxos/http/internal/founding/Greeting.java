@@ -15,6 +15,7 @@ import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,7 +102,7 @@ record Greeting(Ticket ticket, String address, Set<Ticket> sees, @Nullable Pledg
 		static Member of(ClusterConfig present, Map<NodeId, String> addresses, Collection<ReplicatedLog<?>> logs,
 				boolean holds, String second, boolean disk, @Nullable Long age) {
 			Map<String, String> identities = new TreeMap<>();
-			logs.forEach((log) -> identities.put(log.name(), log.place(0).log()));
+			logs.forEach((log) -> identities.put(log.name(), ProjectedLog.of(log).place(0).log()));
 			identities.values().removeIf(String::isEmpty);
 			List<ReplicaStatus> statuses = logs.stream().map(ReplicatedLog::status).toList();
 			return new Member(identities, present.configurationId(),

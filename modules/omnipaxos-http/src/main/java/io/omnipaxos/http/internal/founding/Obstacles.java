@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 
 import io.omnipaxos.http.internal.founding.Gathering.Step.Wait;
 import io.omnipaxos.http.internal.recognising.Causes;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import io.omnipaxos.node.wire.Frame;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.FrameException;
 import io.omnipaxos.node.wire.FrameReader;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.jspecify.annotations.Nullable;
 
 /**

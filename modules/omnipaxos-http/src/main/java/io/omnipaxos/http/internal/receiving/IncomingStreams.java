@@ -26,7 +26,7 @@ import io.omnipaxos.node.Transport.Peers;
 import io.omnipaxos.node.TransportHandler;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.wire.FrameCodec;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.omnipaxos.http.internal.recognising.StreamOpening;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -19,7 +19,7 @@ import io.omnipaxos.http.internal.recognising.StreamSecret;
 import io.omnipaxos.http.internal.recognising.StreamStep;
 import io.omnipaxos.node.wire.FrameCodec;
 import io.omnipaxos.node.wire.FrameFormat;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

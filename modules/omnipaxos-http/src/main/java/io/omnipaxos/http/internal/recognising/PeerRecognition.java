@@ -9,7 +9,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
 import io.omnipaxos.core.storage.PeerStorageIds.Recognition;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLException;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.internal.recognising.Causes;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

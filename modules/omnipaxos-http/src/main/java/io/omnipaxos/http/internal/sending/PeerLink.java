@@ -1,5 +1,6 @@
 package io.omnipaxos.http.internal.sending;
 
+import io.omnipaxos.support.internal.threads.Backoff;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -13,7 +14,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import io.omnipaxos.node.Backoff;
 import javax.net.ssl.SSLException;
 
 import io.omnipaxos.core.message.Envelope;

@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.http.internal.recognising.Causes;
 import io.omnipaxos.http.internal.sending.StreamClient.Conversation;
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.security.cert.Certificate;
 import java.util.Map;
 
-import io.omnipaxos.http.Loopback;
+import io.omnipaxos.http.internal.address.Loopback;
 import io.omnipaxos.http.internal.receiving.PeerRequest;
 import io.omnipaxos.http.internal.receiving.StreamExchange;
 import io.omnipaxos.http.internal.recognising.StreamRefusedException;

@@ -12,7 +12,7 @@ import io.omnipaxos.http.RecordingHandler;
 import io.omnipaxos.http.TestNode;
 import io.omnipaxos.http.internal.recognising.Introduction;
 import io.omnipaxos.http.internal.recognising.StreamOpening;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.model.ProposalId;
-import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.support.internal.copy.Ancestry;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

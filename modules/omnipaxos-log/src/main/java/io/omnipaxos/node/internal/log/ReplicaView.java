@@ -16,8 +16,8 @@ import io.omnipaxos.core.model.SessionTable;
 import io.omnipaxos.core.storage.LogSource;
 import io.omnipaxos.core.storage.StorageOp;
 import io.omnipaxos.core.storage.StoredState;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.ReplicaStoppedException;
+import io.omnipaxos.node.internal.place.LogPlace;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a replica for other threads. Only the replica's thread writes it. */

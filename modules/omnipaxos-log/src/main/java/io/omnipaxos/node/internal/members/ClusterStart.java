@@ -9,8 +9,8 @@ import io.omnipaxos.core.ReplicaStatus.PeerStatus;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.wire.ForeignText;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.ForeignText;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

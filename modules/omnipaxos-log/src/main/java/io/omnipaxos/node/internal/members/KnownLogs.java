@@ -13,7 +13,7 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
 import io.omnipaxos.node.internal.members.Survey.Answer;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

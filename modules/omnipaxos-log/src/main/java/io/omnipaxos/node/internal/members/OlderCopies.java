@@ -24,7 +24,7 @@ import io.omnipaxos.core.message.ReadMessage.ReadProbe;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.internal.log.Replica;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -13,7 +13,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.internal.members.NodeReport.LogReport;
 import io.omnipaxos.node.internal.members.Survey.Answer;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.PeerStorageIds;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.node.wire.Repetitions;
+import io.omnipaxos.support.internal.text.Repetitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,7 +11,7 @@ import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.node.internal.repair.Witnesses.Report;
 import io.omnipaxos.node.internal.repair.Witnesses.Stage;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 
 /**
  * Decides from the reports of the other voters whether a node may give up its storage.

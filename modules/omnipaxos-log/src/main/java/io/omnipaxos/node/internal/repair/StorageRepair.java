@@ -8,13 +8,13 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.internal.repair.SelfRepair.Host;
 import io.omnipaxos.node.internal.repair.Witnesses.Report;
 import io.omnipaxos.node.internal.repair.Witnesses.Stage;
 import io.omnipaxos.support.internal.repair.StoragePlace;
 import io.omnipaxos.support.internal.text.LogLines;
+import io.omnipaxos.support.internal.threads.Backoff;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

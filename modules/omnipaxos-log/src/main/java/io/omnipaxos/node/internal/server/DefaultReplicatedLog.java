@@ -25,7 +25,6 @@ import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.EntryType.SnapshotType;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.LogListener;
-import io.omnipaxos.node.LogPlace;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.ReplicatedLog;
@@ -43,6 +42,8 @@ import io.omnipaxos.node.internal.log.RegularSnapshots;
 import io.omnipaxos.node.internal.log.Replica;
 import io.omnipaxos.node.internal.log.ReplicaView;
 import io.omnipaxos.node.internal.log.Retention;
+import io.omnipaxos.node.internal.place.LogPlace;
+import io.omnipaxos.node.internal.place.ProjectedLog;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> type of the entries
  */
-public final class DefaultReplicatedLog<T>
-		implements ReplicatedLog<T>, Release.Source, FormatLevel.Source, Room.Source {
+public final class DefaultReplicatedLog<T> implements ProjectedLog<T>, Release.Source, FormatLevel.Source, Room.Source {
 
 	private final String clusterName;
 

@@ -33,8 +33,8 @@ class ValueShapeTests {
 					LocalDateTime.of(year, 1, 1, 0, 0), OffsetDateTime.parse("2026-01-01T00:00+01:00").withYear(year)));
 		return Stream.concat(times,
 				Stream.of(MonthDay.of(2, 29), Instant.MIN, Instant.MAX, Period.of(-1, 13, 400), Locale.ROOT,
-						Locale.GERMANY, new Locale("en_US"), new Locale("a/b"), new Locale("", "us"),
-						new Locale("no", "NO", "NY"), new Locale("ja", "JP", "JP"), new Locale("en", "US", "x_y"),
+						Locale.GERMANY, Locale.of("en_US"), Locale.of("a/b"), Locale.of("", "us"),
+						Locale.of("no", "NO", "NY"), Locale.of("ja", "JP", "JP"), Locale.of("en", "US", "x_y"),
 						Locale.forLanguageTag("sr-Latn-RS-u-ca-japanese"),
 						ZonedDateTime.of(LocalDateTime.parse("2026-10-25T02:30"), ZoneId.of("UTC+01:00"))));
 	}

@@ -13,10 +13,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.spring.internal.tables.Request.Reply;
 import io.omnipaxos.support.internal.text.LogLines;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -131,7 +131,8 @@ public final class JdbcNodeData implements NodeData {
 	}
 
 	private static String schema(String platform) {
-		try (InputStream script = JdbcNodeData.class.getResourceAsStream("/io/omnipaxos/storage/jdbc/schema-%s.sql".formatted(platform))) {
+		try (InputStream script = JdbcNodeData.class
+			.getResourceAsStream("/io/omnipaxos/storage/jdbc/schema-%s.sql".formatted(platform))) {
 			if (script == null) {
 				throw new StorageException("There is no schema script for " + platform, null);
 			}

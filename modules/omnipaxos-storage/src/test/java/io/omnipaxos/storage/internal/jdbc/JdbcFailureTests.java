@@ -56,8 +56,7 @@ class JdbcFailureTests {
 	void missingTablesAreNamedWithTheirRemedyOnPostgreSql() {
 		JdbcConnectionPool pool = JdbcConnectionPool.create(Postgres.newSchema());
 		try {
-			assertThatExceptionOfType(StorageException.class)
-				.isThrownBy(() -> new JdbcStorages(pool, "bank", NODE))
+			assertThatExceptionOfType(StorageException.class).isThrownBy(() -> new JdbcStorages(pool, "bank", NODE))
 				.withMessageContaining("io/omnipaxos/storage/jdbc/schema-postgresql.sql");
 		}
 		finally {

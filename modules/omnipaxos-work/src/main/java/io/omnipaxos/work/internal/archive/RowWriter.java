@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 
 import io.omnipaxos.node.internal.server.Participants;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.support.internal.shared.SqlFault;
 import io.omnipaxos.support.internal.shared.WorkflowRow;
 import io.omnipaxos.support.internal.shared.WorkflowRow.Head;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.base.RareWarning;

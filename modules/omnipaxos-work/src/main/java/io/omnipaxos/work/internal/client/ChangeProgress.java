@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.internal.ChangeRow;
 import io.omnipaxos.work.internal.Inspection.Selection;
 import io.omnipaxos.work.internal.base.Failure;

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.omnipaxos.core.OverloadedException;
-import io.omnipaxos.node.wire.ForeignText;
 import io.omnipaxos.support.internal.shared.WorkflowTable;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.base.Portions;
 import io.omnipaxos.work.internal.heap.Admission;

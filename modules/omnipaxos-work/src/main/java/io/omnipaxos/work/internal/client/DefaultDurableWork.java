@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 import io.omnipaxos.node.internal.heap.Room;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.DurableJob;
 import io.omnipaxos.work.DurableMethod;
 import io.omnipaxos.work.DurableWork;

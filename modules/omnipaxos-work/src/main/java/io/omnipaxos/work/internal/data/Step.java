@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Pauses;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.omnipaxos.core.OverloadedException;
 import io.omnipaxos.node.internal.heap.Room;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.base.RareWarning;
 import io.omnipaxos.work.internal.state.Footprint;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.base.Pauses;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.omnipaxos.node.state.Command;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.RetryAfterException;
 import io.omnipaxos.work.StepCall;

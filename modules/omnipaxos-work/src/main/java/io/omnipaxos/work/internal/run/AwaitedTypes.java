@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.internal.base.Failure;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.method.BeanMethod;

@@ -3,7 +3,7 @@ package io.omnipaxos.work.internal.run;
 import java.time.Duration;
 import java.util.Map;
 
-import io.omnipaxos.node.Backoff;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.Step;
 import io.omnipaxos.work.internal.data.Step.Kind;

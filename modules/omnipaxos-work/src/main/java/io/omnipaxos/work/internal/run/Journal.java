@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.omnipaxos.node.state.Command;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.base.Failure;

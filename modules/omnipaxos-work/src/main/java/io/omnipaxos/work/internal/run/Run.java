@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.support.internal.text.LogLines;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.base.Failure;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.internal.base.JobIds;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.Step;

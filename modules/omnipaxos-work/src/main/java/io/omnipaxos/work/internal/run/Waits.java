@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.StepFailedException;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.base.Failure;

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.internal.base.Names;
 import io.omnipaxos.work.internal.data.Step;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.WorkStatus.State;
 import io.omnipaxos.work.internal.MethodRow;

@@ -18,7 +18,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.node.Backoff;
 import io.omnipaxos.node.FollowOptions;
 import io.omnipaxos.node.ReplicaStoppedException;
 import io.omnipaxos.node.Subscription;
@@ -30,7 +29,8 @@ import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Event;
 import io.omnipaxos.node.state.EventsListener;
 import io.omnipaxos.node.state.Replicated;
-import io.omnipaxos.node.wire.ForeignText;
+import io.omnipaxos.support.internal.text.ForeignText;
+import io.omnipaxos.support.internal.threads.Backoff;
 import io.omnipaxos.work.NotLoadedException;
 import io.omnipaxos.work.WorkRefusedException;
 import io.omnipaxos.work.internal.archive.Lookups;

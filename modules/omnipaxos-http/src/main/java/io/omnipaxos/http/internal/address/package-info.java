@@ -1,0 +1,5 @@
+/** Classifies the addresses of peers. */
+@NullMarked
+package io.omnipaxos.http.internal.address;
+
+import org.jspecify.annotations.NullMarked;

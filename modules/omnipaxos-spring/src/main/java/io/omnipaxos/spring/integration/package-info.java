@@ -1,8 +1,0 @@
-/**
- * The locks, metadata store and leadership events of Spring Integration, stored in the
- * cluster.
- */
-@NullMarked
-package io.omnipaxos.spring.integration;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of this package. */
-@NullMarked
-package io.omnipaxos.spring.integration;
-
-import org.jspecify.annotations.NullMarked;

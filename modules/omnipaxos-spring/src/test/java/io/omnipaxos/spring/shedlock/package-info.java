@@ -1,5 +1,0 @@
-/** Tests of this package. */
-@NullMarked
-package io.omnipaxos.spring.shedlock;
-
-import org.jspecify.annotations.NullMarked;
