@@ -15,20 +15,19 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.Environment;
-
 import io.omnipaxos.autoconfigure.FormerStorage.Kind;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.internal.backup.MachineDirectory;
 import io.omnipaxos.storage.internal.file.FileNodeData;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.rocksdb.RocksDbNodeData;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /**
  * Finds logs in the directories that the settings name, and in those of the instances on

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.omnipaxos.autoconfigure.FormerStorage.Kind;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.LogsElsewhereException;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;

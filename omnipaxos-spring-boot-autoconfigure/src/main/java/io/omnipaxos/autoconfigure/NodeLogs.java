@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.omnipaxos.autoconfigure.internal.SameLogNameException;
 import io.omnipaxos.node.EntryType;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;

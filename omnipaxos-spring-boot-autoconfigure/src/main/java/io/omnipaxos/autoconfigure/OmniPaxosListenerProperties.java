@@ -9,12 +9,11 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  *
  * @param keepEntries Maximum number of entries that a log keeps for a listener that is
  * behind and needs each of them. A listener that misses more receives a snapshot.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.listeners")
-public record OmniPaxosListenerProperties(@DefaultValue("100000") long keepEntries) {
+record OmniPaxosListenerProperties(@DefaultValue("100000") long keepEntries) {
 
-	public OmniPaxosListenerProperties {
+	OmniPaxosListenerProperties {
 		if (keepEntries < 0) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.listeners.keep-entries", keepEntries,
 					"must not be negative");

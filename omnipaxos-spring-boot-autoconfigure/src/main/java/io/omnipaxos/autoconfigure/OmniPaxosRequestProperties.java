@@ -11,9 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * they wait.
  * @param problemDetails Whether web requests that fail with an exception of OmniPaxos get
  * a problem detail, unless the application handles it.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.requests")
-public record OmniPaxosRequestProperties(@DefaultValue("false") boolean refuseWithoutQuorum,
+record OmniPaxosRequestProperties(@DefaultValue("false") boolean refuseWithoutQuorum,
 		@DefaultValue("true") boolean problemDetails) {
 }

@@ -20,13 +20,12 @@ import org.springframework.util.unit.DataSize;
  * latest, so that deleted data leaves the storage.
  * @param retention Time after which the states of the application erase their events, and
  * the results of requests with an ID. By default, only newer ones replace them.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.state")
-public record OmniPaxosStateProperties(@Nullable DataSize maxSize, @DefaultValue("1d") Duration eraseWithin,
+record OmniPaxosStateProperties(@Nullable DataSize maxSize, @DefaultValue("1d") Duration eraseWithin,
 		@Nullable Duration retention) {
 
-	public OmniPaxosStateProperties {
+	OmniPaxosStateProperties {
 		if (eraseWithin.toSeconds() < 1) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.state.erase-within", eraseWithin,
 					"must be at least 1s. Write it with a unit, as in 12h");

@@ -6,6 +6,8 @@ import java.util.function.Function;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
+import io.omnipaxos.autoconfigure.internal.NodeConfigFactory;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.ServerConfig;

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.discovery.OmniPaxosDiscoveryAutoConfiguration;
 import io.omnipaxos.autoconfigure.discovery.OmniPaxosNetworkAutoConfiguration;
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.LogsElsewhereException;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDatabaseAutoConfiguration;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ApplicationName.Origin;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.LogsElsewhereException;
 import io.omnipaxos.autoconfigure.internal.directory.DirectoryFormation;
 import io.omnipaxos.autoconfigure.internal.directory.SharedDirectory;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;

@@ -5,12 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.event.OmniPaxosEventAutoConfiguration;
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
-import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSourceScriptDatabaseInitializer;
+import io.omnipaxos.autoconfigure.internal.MissingTransportException;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.core.ServerConfig;
@@ -33,6 +32,7 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -96,7 +96,7 @@ class OmniPaxosAutoConfigurationTests {
 		this.alone.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.generate-unique-name=true")
 			.run((context) -> assertThat(context).hasSingleBean(JdbcStorageFactory.class)
-				.hasSingleBean(OmniPaxosDataSourceScriptDatabaseInitializer.class)
+				.hasSingleBean(DataSourceScriptDatabaseInitializer.class)
 				.hasSingleBean(StorageFactory.class));
 	}
 

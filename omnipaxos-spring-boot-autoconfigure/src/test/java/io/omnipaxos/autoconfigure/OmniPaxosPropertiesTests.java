@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure;
 import java.util.List;
 
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure;
 import java.util.List;
 import java.util.Map;
 
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.node.EntryType;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -27,10 +27,8 @@ import org.springframework.boot.health.contributor.Status;
  * if it is only slow, an operator has paused it, or its log has not started yet. The logs
  * themselves are healthy then, so this is separate from {@link OmniPaxosHealthIndicator}.
  * The listener of a client, such as a browser, is left out once it has ended.
- *
- * @since 0.1.0
  */
-public class ListenersHealthIndicator extends AbstractHealthIndicator {
+class ListenersHealthIndicator extends AbstractHealthIndicator {
 
 	private final OmniPaxosNode node;
 

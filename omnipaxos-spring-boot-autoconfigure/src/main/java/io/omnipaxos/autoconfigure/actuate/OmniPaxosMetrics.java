@@ -42,10 +42,8 @@ import org.springframework.context.event.EventListener;
 /**
  * Meters of a node: the activity and progress of its logs, and the traffic with its
  * peers.
- *
- * @since 0.1.0
  */
-public class OmniPaxosMetrics implements MeterBinder {
+class OmniPaxosMetrics implements MeterBinder {
 
 	private static final String CONNECTED = "omnipaxos.peer.connected";
 

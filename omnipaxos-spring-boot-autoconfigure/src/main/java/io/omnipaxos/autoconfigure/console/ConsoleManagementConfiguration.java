@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
 import io.omnipaxos.autoconfigure.console.ConsoleServlet.Works;
 import io.omnipaxos.autoconfigure.internal.EndpointPath;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosConsoleProperties;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.omnipaxos.autoconfigure.console;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpointAutoConfiguration;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosHealthContributorAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosConsoleProperties;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.node.OmniPaxosNode;

@@ -1,8 +1,8 @@
 package io.omnipaxos.autoconfigure.diagnostics;
 
-import io.omnipaxos.autoconfigure.LogsElsewhereException;
-import io.omnipaxos.autoconfigure.MissingTransportException;
-import io.omnipaxos.autoconfigure.SameLogNameException;
+import io.omnipaxos.autoconfigure.internal.LogsElsewhereException;
+import io.omnipaxos.autoconfigure.internal.MissingTransportException;
+import io.omnipaxos.autoconfigure.internal.SameLogNameException;
 import io.omnipaxos.core.storage.StorageConfigurationException;
 import io.omnipaxos.node.ConfigFileException;
 import io.omnipaxos.node.LossyTypeException;

@@ -2,11 +2,10 @@ package io.omnipaxos.autoconfigure.discovery;
 
 import java.util.List;
 import java.util.regex.Pattern;
-
 import javax.sql.DataSource;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.internal.settings.UnknownProperty;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;

@@ -3,8 +3,8 @@ package io.omnipaxos.autoconfigure.discovery;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties.Storage;
-import io.omnipaxos.autoconfigure.StorageDirectory;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage;
+import io.omnipaxos.autoconfigure.internal.StorageDirectory;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.storage.internal.file.FileNodeData;
 import io.omnipaxos.storage.internal.format.NodeData;

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.http.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;

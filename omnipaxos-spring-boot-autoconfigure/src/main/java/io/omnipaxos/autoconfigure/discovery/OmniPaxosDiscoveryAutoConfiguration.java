@@ -3,14 +3,14 @@ package io.omnipaxos.autoconfigure.discovery;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.internal.LocalFormation;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.internal.directory.DirectoryFormation;
 import io.omnipaxos.autoconfigure.internal.directory.SharedDirectory;

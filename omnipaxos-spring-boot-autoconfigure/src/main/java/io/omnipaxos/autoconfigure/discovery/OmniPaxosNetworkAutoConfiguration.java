@@ -3,13 +3,13 @@ package io.omnipaxos.autoconfigure.discovery;
 import java.security.SecureRandom;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.http.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.Ticks;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;

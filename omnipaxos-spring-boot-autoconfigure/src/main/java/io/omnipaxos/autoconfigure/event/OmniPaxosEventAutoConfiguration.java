@@ -1,7 +1,7 @@
 package io.omnipaxos.autoconfigure.event;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

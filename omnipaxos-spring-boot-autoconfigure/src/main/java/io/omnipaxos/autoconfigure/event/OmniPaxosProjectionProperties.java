@@ -16,13 +16,12 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * Meant for development. By default, only in tests.
  * @param compareInterval Pause between two comparisons of the tables that projections
  * name. Each comparison reads all of their rows on every node.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.projections")
-public record OmniPaxosProjectionProperties(@Nullable Boolean acceptEmptyStart,
+record OmniPaxosProjectionProperties(@Nullable Boolean acceptEmptyStart,
 		@DefaultValue("10m") Duration compareInterval) {
 
-	public OmniPaxosProjectionProperties {
+	OmniPaxosProjectionProperties {
 		if (compareInterval.compareTo(Duration.ofSeconds(1)) < 0) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.projections.compare-interval",
 					compareInterval, "must be at least a second. Write it with a unit, such as 10m");

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.http;
 
 import io.micrometer.observation.ObservationPredicate;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
 import jakarta.servlet.http.HttpServletRequest;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,6 +1,7 @@
 package io.omnipaxos.autoconfigure.http;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.http.internal.address.Loopback;
 import io.omnipaxos.node.OmniPaxosConfig;

@@ -3,10 +3,11 @@ package io.omnipaxos.autoconfigure.http;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.OtherClusterCheck;
 import io.omnipaxos.http.PeerStreamServer;
 import io.omnipaxos.http.PeerStreamValve;
@@ -81,7 +82,8 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 				beans.containsBean(OmniPaxosHttpSecurityAutoConfiguration.FILTER_CHAIN));
 		String bundle = transport.ssl().bundle();
 		if (bundle != null) {
-			bundles.ifAvailable((all) -> all.addBundleUpdateHandler(bundle, created::renew));
+			bundles.ifAvailable((all) -> all.addBundleUpdateHandler(bundle,
+					(renewed) -> created.renew(TransportSecurityFactory.tls(renewed))));
 		}
 		return created;
 	}

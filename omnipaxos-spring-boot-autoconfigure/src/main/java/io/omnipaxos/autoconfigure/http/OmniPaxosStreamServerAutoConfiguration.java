@@ -1,8 +1,8 @@
 package io.omnipaxos.autoconfigure.http;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.http.PeerStreamServer;
 import io.omnipaxos.http.PeerStreams;
 import io.omnipaxos.http.StreamSecurity;

@@ -35,10 +35,9 @@ import org.springframework.util.unit.DataSize;
  * @param closeTimeout Maximum time for peers to close their streams when this node stops.
  * @param port Separate port for the streams between nodes, which takes slightly less
  * processor time than Tomcat.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.transport")
-public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable String secondSecret,
+record OmniPaxosTransportProperties(@Nullable String secret, @Nullable String secondSecret,
 		@DefaultValue("1m") Duration maxClockSkew, @DefaultValue Ssl ssl,
 		@DefaultValue("/omnipaxos/stream") String path, @DefaultValue("32MB") DataSize maxFrameSize,
 		@DefaultValue("64MB") DataSize maxQueued, @DefaultValue("2s") Duration connectTimeout,
@@ -55,7 +54,7 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 
 	private static final Duration LONGEST_TIME = Duration.ofHours(24);
 
-	public OmniPaxosTransportProperties {
+	OmniPaxosTransportProperties {
 		checkSecret("secret", secret);
 		checkSecret("second-secret", secondSecret);
 		check(secondSecret == null || secret != null, "second-secret", HIDDEN,
@@ -123,9 +122,9 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 	 * every failure.
 	 * @param maxBackoff Maximum pause between two attempts to reconnect.
 	 */
-	public record Reconnect(@DefaultValue("50ms") Duration minBackoff, @DefaultValue("1s") Duration maxBackoff) {
+	record Reconnect(@DefaultValue("50ms") Duration minBackoff, @DefaultValue("1s") Duration maxBackoff) {
 
-		public Reconnect {
+		Reconnect {
 			checkPositive("reconnect.min-backoff", minBackoff);
 			checkTime("reconnect.max-backoff", maxBackoff, minBackoff,
 					"not be shorter than 'omnipaxos.transport.reconnect.min-backoff', %s,".formatted(minBackoff));
@@ -141,9 +140,9 @@ public record OmniPaxosTransportProperties(@Nullable String secret, @Nullable St
 	 * @param peerNames Subject alternative names, one of which the certificate of a peer
 	 * must have. {pid} is replaced by its ID. By default, the host of its address.
 	 */
-	public record Ssl(@Nullable String bundle, @DefaultValue List<String> peerNames) {
+	record Ssl(@Nullable String bundle, @DefaultValue List<String> peerNames) {
 
-		public Ssl {
+		Ssl {
 			peerNames = List.copyOf(peerNames);
 			check(peerNames.isEmpty() || bundle != null, "ssl.peer-names", peerNames,
 					"needs 'omnipaxos.transport.ssl.bundle' as well: without it, peers show no certificates");

@@ -3,6 +3,8 @@ package io.omnipaxos.autoconfigure.http;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
+
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
 

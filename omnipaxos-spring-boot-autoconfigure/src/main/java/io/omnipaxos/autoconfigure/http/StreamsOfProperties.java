@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.NodeAddresses;

@@ -15,10 +15,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * {@link DataSourceScriptDatabaseInitializer} for the tables of the logs.
- *
- * @since 0.1.0
  */
-public class OmniPaxosDataSourceScriptDatabaseInitializer
+class OmniPaxosDataSourceScriptDatabaseInitializer
 		extends PropertiesBasedDataSourceScriptDatabaseInitializer<OmniPaxosJdbcProperties> {
 
 	private static final Pattern H2_FILE = Pattern.compile("jdbc:h2:(?!mem|tcp:|ssl:)");
@@ -33,7 +31,7 @@ public class OmniPaxosDataSourceScriptDatabaseInitializer
 	 * @param dataSource database of the logs
 	 * @param properties whether and how to create the tables
 	 */
-	public OmniPaxosDataSourceScriptDatabaseInitializer(DataSource dataSource, OmniPaxosJdbcProperties properties) {
+	OmniPaxosDataSourceScriptDatabaseInitializer(DataSource dataSource, OmniPaxosJdbcProperties properties) {
 		super(dataSource, properties);
 	}
 

@@ -2,6 +2,14 @@ package io.omnipaxos.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
+import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.node.NodeListener;
+import io.omnipaxos.node.Transport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,15 +33,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
-
-import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.internal.ApplicationName;
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
-import io.omnipaxos.autoconfigure.internal.ConditionalOnClusterMode;
-import io.omnipaxos.core.storage.StorageFactory;
-import io.omnipaxos.node.NodeListener;
-import io.omnipaxos.node.Transport;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for instances that share their logs

@@ -1,6 +1,6 @@
 package io.omnipaxos.autoconfigure.jdbc;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.callback.Callback;
 

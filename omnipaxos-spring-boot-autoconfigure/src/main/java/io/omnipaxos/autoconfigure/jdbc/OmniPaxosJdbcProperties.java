@@ -7,11 +7,9 @@ import org.springframework.boot.jdbc.init.DatabaseInitializationProperties;
 
 /**
  * Configuration properties for logs in a relational database.
- *
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.storage.jdbc")
-public final class OmniPaxosJdbcProperties extends DatabaseInitializationProperties {
+final class OmniPaxosJdbcProperties extends DatabaseInitializationProperties {
 
 	/**
 	 * JDBC URL with which the logs of the mode 'database' reach the database of their
@@ -35,7 +33,7 @@ public final class OmniPaxosJdbcProperties extends DatabaseInitializationPropert
 	private boolean deferProjections;
 
 	/** An incomplete schema must stop the node, but the base class would continue. */
-	public OmniPaxosJdbcProperties() {
+	OmniPaxosJdbcProperties() {
 		setContinueOnError(false);
 	}
 

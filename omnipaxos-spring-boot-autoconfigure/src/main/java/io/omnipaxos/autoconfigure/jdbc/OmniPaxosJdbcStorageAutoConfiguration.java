@@ -2,9 +2,9 @@ package io.omnipaxos.autoconfigure.jdbc;
 
 import javax.sql.DataSource;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;

@@ -1,7 +1,7 @@
 package io.omnipaxos.autoconfigure.lock;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.internal.LateLogs;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.lock.ClusterLocks;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
-import io.omnipaxos.autoconfigure.SameLogNameException;
+import io.omnipaxos.autoconfigure.internal.SameLogNameException;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
 

@@ -2,10 +2,10 @@ package io.omnipaxos.autoconfigure.log;
 
 import java.util.function.Consumer;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.ReplicatedEntry;
 import io.omnipaxos.autoconfigure.ReplicatedState;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.state.Command;
 import io.omnipaxos.node.state.Divergence;

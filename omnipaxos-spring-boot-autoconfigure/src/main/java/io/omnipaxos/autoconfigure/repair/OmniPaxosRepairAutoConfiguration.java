@@ -2,8 +2,8 @@ package io.omnipaxos.autoconfigure.repair;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.core.storage.StorageFactory;

@@ -10,9 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * Configuration properties for logs in RocksDB.
  *
  * @param path Directory of this node's logs. Never share it with another node.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.storage.rocksdb")
-public record OmniPaxosRocksDbProperties(@Nullable Path path) {
+record OmniPaxosRocksDbProperties(@Nullable Path path) {
 
 }

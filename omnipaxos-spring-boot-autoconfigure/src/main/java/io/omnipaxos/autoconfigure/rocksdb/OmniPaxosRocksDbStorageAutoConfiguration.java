@@ -1,10 +1,10 @@
 package io.omnipaxos.autoconfigure.rocksdb;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.StorageDirectory;
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.StorageDirectory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.storage.rocksdb.RocksDbStorageFactory;

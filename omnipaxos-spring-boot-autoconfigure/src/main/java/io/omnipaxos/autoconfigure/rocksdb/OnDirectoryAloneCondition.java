@@ -1,6 +1,6 @@
 package io.omnipaxos.autoconfigure.rocksdb;
 
-import io.omnipaxos.autoconfigure.StorageDirectory;
+import io.omnipaxos.autoconfigure.internal.StorageDirectory;
 
 /** Matches if the application sets a directory for RocksDB, but no type of storage. */
 class OnDirectoryAloneCondition extends StorageDirectory.WithoutTypeCondition {

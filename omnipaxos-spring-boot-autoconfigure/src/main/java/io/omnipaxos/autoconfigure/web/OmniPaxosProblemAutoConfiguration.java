@@ -1,6 +1,6 @@
 package io.omnipaxos.autoconfigure.web;
 
-import io.omnipaxos.autoconfigure.ConditionalOnNamedNode;
+import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

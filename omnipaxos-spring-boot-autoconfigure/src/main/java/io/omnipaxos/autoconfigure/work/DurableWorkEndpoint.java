@@ -52,14 +52,12 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 /**
  * {@link Endpoint @Endpoint} that shows the workflows of durable methods, and retries,
  * cancels and answers them.
- *
- * @since 0.1.0
  */
 @Endpoint(id = "omnipaxoswork", defaultAccess = Access.READ_ONLY)
 @RegisterReflectionForBinding({ DurableWorkEndpoint.Works.class, DurableWorkEndpoint.Page.class,
 		DurableWorkEndpoint.One.class, DurableWorkEndpoint.Causes.class, DurableWorkEndpoint.Latest.class,
 		DurableWorkEndpoint.Schedules.class, DurableWorkEndpoint.Methods.class, DurableWorkEndpoint.Changes.class })
-public class DurableWorkEndpoint {
+class DurableWorkEndpoint {
 
 	private static final Logger logger = LoggerFactory.getLogger(DurableWorkEndpoint.class);
 

@@ -1,7 +1,7 @@
 package io.omnipaxos.autoconfigure.work;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.omnipaxos.autoconfigure.console.OmniPaxosConsoleProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosConsoleProperties;
 import io.omnipaxos.spring.internal.work.DurableMethods;
 import io.omnipaxos.work.WorkRunner;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;

@@ -6,7 +6,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
 import io.omnipaxos.autoconfigure.ReplicatedState;
 import io.omnipaxos.autoconfigure.actuate.ListenersHealthContributorAutoConfiguration;
-import io.omnipaxos.autoconfigure.actuate.ListenersHealthIndicator;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpoint;
 import io.omnipaxos.autoconfigure.actuate.OmniPaxosEndpointAutoConfiguration;
 import io.omnipaxos.autoconfigure.lock.OmniPaxosLockAutoConfiguration;
@@ -25,6 +24,7 @@ import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
@@ -58,10 +58,11 @@ class ProjectionBeansTests {
 			OmniPaxosEndpoint endpoint = context.getBean(OmniPaxosEndpoint.class);
 			assertThat(operate(endpoint, "pause", "diary")).returns(200, WebEndpointResponse::getStatus);
 			submit(days, "Tuesday");
-			assertThat(context.getBean(ListenersHealthIndicator.class).health()).satisfies((health) -> {
-				assertThat(health.getStatus()).isEqualTo(Status.UP);
-				assertThat(health.getDetails().toString()).contains("diary", "paused");
-			});
+			assertThat(context.getBean("omniPaxosListenersHealthContributor", HealthIndicator.class).health())
+				.satisfies((health) -> {
+					assertThat(health.getStatus()).isEqualTo(Status.UP);
+					assertThat(health.getDetails().toString()).contains("diary", "paused");
+				});
 			assertThat(texts(tables)).containsExactly("Monday");
 
 			assertThat(operate(endpoint, "pause", "LiveState")).returns(400, WebEndpointResponse::getStatus);
@@ -76,7 +77,7 @@ class ProjectionBeansTests {
 			Replicated<?> days = context.getBean(Replicated.class);
 			submit(days, "Monday");
 			Awaitility.await().until(() -> context.getBean(Post.class).sent.equals(List.of("Monday")));
-			ListenersHealthIndicator health = context.getBean(ListenersHealthIndicator.class);
+			HealthIndicator health = context.getBean("omniPaxosListenersHealthContributor", HealthIndicator.class);
 			assertThat(health.health().getDetails().toString()).contains("post", "lateMillis");
 
 			OmniPaxosEndpoint endpoint = context.getBean(OmniPaxosEndpoint.class);

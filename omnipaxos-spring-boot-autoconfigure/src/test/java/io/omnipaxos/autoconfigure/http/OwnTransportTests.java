@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.HttpTransport;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.NodeAddresses;
 import io.omnipaxos.http.StreamSecurity;

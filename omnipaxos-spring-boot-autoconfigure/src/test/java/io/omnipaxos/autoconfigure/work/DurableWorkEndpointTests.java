@@ -284,9 +284,12 @@ class DurableWorkEndpointTests {
 		try (ConfigurableApplicationContext alone = run("omnipaxos.cluster.nodes=1,2,3", Application.class,
 				Alone.class)) {
 			DurableWorkEndpoint endpoint = alone.getBean(DurableWorkEndpoint.class);
-			assertThat(endpoint.find("order", null, null, null, null, null, null, null, null, null)).returns(503, WebEndpointResponse::getStatus);
-			assertThat(endpoint.change("retry", "order", null, null, null, null, null, null, null, null, null)).returns(503, WebEndpointResponse::getStatus);
-			assertThat(endpoint.find(null, null, null, null, null, null, null, null, null, null)).returns(200, WebEndpointResponse::getStatus);
+			assertThat(endpoint.find("order", null, null, null, null, null, null, null, null, null)).returns(503,
+					WebEndpointResponse::getStatus);
+			assertThat(endpoint.change("retry", "order", null, null, null, null, null, null, null, null, null))
+				.returns(503, WebEndpointResponse::getStatus);
+			assertThat(endpoint.find(null, null, null, null, null, null, null, null, null, null)).returns(200,
+					WebEndpointResponse::getStatus);
 		}
 	}
 

@@ -3,7 +3,7 @@ package io.omnipaxos.autoconfigure.internal.settings;
 import java.net.URI;
 import java.util.Map;
 
-import io.omnipaxos.autoconfigure.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;

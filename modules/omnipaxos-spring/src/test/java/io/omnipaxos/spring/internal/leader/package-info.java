@@ -1,4 +1,4 @@
-/** Tests of durable methods of beans. */
+/** Tests of methods with a leader role. */
 @NullMarked
 package io.omnipaxos.spring.internal.leader;
 

@@ -1,11 +1,9 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.util.List;
 
 /**
  * Several logs would have the same name.
- *
- * @since 0.1.0
  */
 public class SameLogNameException extends IllegalStateException {
 

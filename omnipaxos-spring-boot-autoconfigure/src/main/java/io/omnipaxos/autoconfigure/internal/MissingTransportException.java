@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.util.List;
 
@@ -6,8 +6,6 @@ import io.omnipaxos.core.model.NodeId;
 
 /**
  * A node has peers, but no way to connect to them.
- *
- * @since 0.1.0
  */
 public class MissingTransportException extends IllegalStateException {
 

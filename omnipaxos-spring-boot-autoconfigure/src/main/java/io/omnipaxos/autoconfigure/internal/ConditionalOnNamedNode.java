@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -13,8 +13,6 @@ import org.springframework.context.annotation.Conditional;
  * which, with {@code omnipaxos.server.pid} or {@code omnipaxos.config-file}, or how it
  * finds the others, with {@code omnipaxos.cluster.discovery}, or one of its beans
  * requires a node.
- *
- * @since 0.1.0
  */
 @Target({ ElementType.TYPE, ElementType.METHOD })
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,9 +1,7 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 /**
  * A node would start with an empty storage, although another storage has its logs.
- *
- * @since 0.1.0
  */
 public class LogsElsewhereException extends IllegalStateException {
 

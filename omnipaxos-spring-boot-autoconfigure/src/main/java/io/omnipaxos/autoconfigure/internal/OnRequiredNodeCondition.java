@@ -1,9 +1,7 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.util.List;
 import java.util.Objects;
-
-import io.omnipaxos.autoconfigure.internal.StarterLogs;
 
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;

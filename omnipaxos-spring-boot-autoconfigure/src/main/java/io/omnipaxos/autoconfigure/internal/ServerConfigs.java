@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.time.Duration;
 
@@ -11,9 +11,9 @@ import io.omnipaxos.core.model.NodeId;
  *
  * @param properties properties of the application
  */
-record ServerConfigs(OmniPaxosProperties properties) {
+public record ServerConfigs(OmniPaxosProperties properties) {
 
-	ServerConfig of(NodeId pid) {
+	public ServerConfig of(NodeId pid) {
 		return ServerConfig.of(pid)
 			.withElectionTickTimeout(ticks(this.properties.electionTimeout()))
 			.withResendMessageTickTimeout(ticks(this.properties.resendTimeout()))

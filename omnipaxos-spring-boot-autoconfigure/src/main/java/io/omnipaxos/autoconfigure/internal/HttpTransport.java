@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure.http;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -6,6 +6,7 @@ import io.omnipaxos.http.Discovery;
 import io.omnipaxos.http.NodeAddresses;
 import io.omnipaxos.http.PeerStreamServlet;
 import io.omnipaxos.http.PeerStreams;
+import io.omnipaxos.http.PeerTls;
 import io.omnipaxos.http.StreamSecurity;
 import io.omnipaxos.http.StreamSettings;
 import io.omnipaxos.node.OmniPaxosNode;
@@ -14,11 +15,9 @@ import io.omnipaxos.node.TransportHandler;
 import jakarta.servlet.http.HttpServlet;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.ssl.SslBundle;
-
 /**
- * {@link PeerStreams} of a Spring Boot application, with the keys of its SSL bundles.
- * Thread-safe.
+ * {@link PeerStreams} of a Spring Boot application, which pause while its web server is
+ * stopped. Thread-safe.
  */
 public final class HttpTransport extends TransportDecorator {
 
@@ -54,10 +53,10 @@ public final class HttpTransport extends TransportDecorator {
 	/**
 	 * Reopens all streams of this node with other keys. Streams that peers have opened
 	 * are kept.
-	 * @param ssl configuration for connections to the peers
+	 * @param tls configuration for connections to the peers
 	 */
-	public synchronized void renew(SslBundle ssl) {
-		this.streams.renew(TransportSecurityFactory.tls(ssl));
+	public synchronized void renew(PeerTls tls) {
+		this.streams.renew(tls);
 	}
 
 	/**
@@ -68,7 +67,7 @@ public final class HttpTransport extends TransportDecorator {
 		return this.servlet;
 	}
 
-	PeerStreams streams() {
+	public PeerStreams streams() {
 		return this.streams;
 	}
 
@@ -87,13 +86,13 @@ public final class HttpTransport extends TransportDecorator {
 	}
 
 	/** Closes all streams until {@link #resume}, because the web server is stopped. */
-	synchronized void pause() {
+	public synchronized void pause() {
 		this.resumption = this.start;
 		this.streams.close();
 	}
 
 	/** Does nothing after {@link #close}, or without a pause. */
-	synchronized void resume() {
+	public synchronized void resume() {
 		Runnable paused = this.resumption;
 		this.resumption = null;
 		if (paused != null) {

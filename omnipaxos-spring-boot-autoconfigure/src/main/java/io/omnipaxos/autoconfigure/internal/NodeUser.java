@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;

@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.omnipaxos.autoconfigure.internal.ClusterMode;
-import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.FlexibleQuorum;
@@ -24,7 +22,7 @@ import org.springframework.util.StringUtils;
 /**
  * Creates a node's configuration from the properties, or from the file that they name.
  */
-final class NodeConfigFactory {
+public final class NodeConfigFactory {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeConfigFactory.class);
 
@@ -41,13 +39,14 @@ final class NodeConfigFactory {
 
 	private final Function<NodeId, ServerConfig> servers;
 
-	NodeConfigFactory(OmniPaxosProperties properties, Environment environment, Function<NodeId, ServerConfig> servers) {
+	public NodeConfigFactory(OmniPaxosProperties properties, Environment environment,
+			Function<NodeId, ServerConfig> servers) {
 		this.properties = properties;
 		this.environment = environment;
 		this.servers = servers;
 	}
 
-	OmniPaxosConfig create(Surroundings surroundings) {
+	public OmniPaxosConfig create(Surroundings surroundings) {
 		Path file = this.properties.configFile();
 		OmniPaxosConfig config = (file != null) ? fromFile(file) : fromProperties(surroundings);
 		if (this.properties.cluster().discovery() != null) {

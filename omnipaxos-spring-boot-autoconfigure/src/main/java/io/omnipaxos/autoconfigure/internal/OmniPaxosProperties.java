@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure;
+package io.omnipaxos.autoconfigure.internal;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.omnipaxos.autoconfigure.internal.PidText;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,6 @@ import org.springframework.util.unit.DataSize;
  * @param retain Least number of its last entries that a log keeps, by the name of the
  * log. Older entries become a snapshot, or are deleted if the log has no snapshotter.
  * Zero means no retention.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos")
 public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Cluster cluster, @DefaultValue Server server,

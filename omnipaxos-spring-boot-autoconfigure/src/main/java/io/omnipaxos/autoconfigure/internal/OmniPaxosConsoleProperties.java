@@ -1,4 +1,4 @@
-package io.omnipaxos.autoconfigure.console;
+package io.omnipaxos.autoconfigure.internal;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -8,7 +8,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param enabled Whether to serve the console, a web page that shows the whole cluster.
  * @param showEntries Whether the console also shows the entries of the logs, the
  * arguments and results of workflows, and the names of locks, which are your users' data.
- * @since 0.1.0
  */
 @ConfigurationProperties("omnipaxos.console")
 public record OmniPaxosConsoleProperties(boolean enabled, boolean showEntries) {
