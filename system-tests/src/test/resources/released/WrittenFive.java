@@ -16,7 +16,7 @@ import io.omnipaxos.work.WorkStatus.State;
 import tools.jackson.core.type.TypeReference;
 
 /**
- * Workflows as users of the fifth release wrote them. It is never compiled again, and what it stored then must open.
+ * Workflows as users of the fifth release wrote them. What it stored then must open.
  * fifth.WrittenFive store DIRECTORY: workflows with numbers of every class, messages, children, limits and a guarded step: once in a snapshot,
  * and once as the commands after it.
  * fifth.WrittenFive open DIRECTORY: all of them continue as they were, and no step that was done runs again.

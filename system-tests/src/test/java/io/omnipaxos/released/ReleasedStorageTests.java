@@ -2,17 +2,22 @@ package io.omnipaxos.released;
 
 import java.io.File;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 import io.omnipaxos.test.FreePorts;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -23,8 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every later release has to read the data of earlier ones, and to run the programs that
- * have written them without recompiling. See {@code released/README.md} in the resources.
+ * Every later release has to read the data of earlier ones. The programs that have
+ * written them check that, compiled against today's modules. See
+ * {@code released/README.md} in the resources.
  */
 @Tag("full")
 @EnabledIf(value = "hasFaketime", disabledReason = "needs faketime")
@@ -37,23 +43,50 @@ class ReleasedStorageTests {
 
 	/**
 	 * The programs start shortly after the newest data were written. Otherwise,
-	 * retentions would expire, and a node would distrust its clock after a year.
+	 * retentions would expire, a node would distrust its clock after a year, and a mark
+	 * of repair would expire after ten minutes.
 	 */
 	private static final String NOW = "2027-01-03 12:00 UTC";
+
+	private static final String PROGRAMS = "released";
+
+	/** Its program has the same name as another one. */
+	private static final String MODES = "released/modes";
+
+	@TempDir
+	private static Path classes;
 
 	@TempDir
 	private Path directory;
 
+	@BeforeAll
+	static void compileThePrograms() throws Exception {
+		for (String sources : List.of(PROGRAMS, MODES)) {
+			List<String> arguments = new ArrayList<>(List.of("-parameters", "-proc:none", "-encoding", "UTF-8", "-d",
+					classesOf(sources).toString(), "-cp", classPath(sources, "session", "bucket4j")));
+			// The build does not delete the copy of a resource that has been removed.
+			try (Stream<Path> files = Files.list(Path.of("src/test/resources", sources))) {
+				files.map(Path::toString).filter((file) -> file.endsWith(".java")).forEach(arguments::add);
+			}
+			StringWriter messages = new StringWriter();
+			PrintWriter out = new PrintWriter(messages);
+
+			int status = ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments.toArray(String[]::new));
+
+			assertThat(status).as("Port the programs to today's API:%n%s", messages).isZero();
+		}
+	}
+
 	@Test
 	void whatTheFirstReleaseStoredIsReadWholeByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept.zip", "released/written.jar", "Written"))
-			.contains("H2: 201 entries, all as they were", "RocksDB: 201 entries, all as they were");
+		assertThat(open("released/kept.zip", "Written")).contains("H2: 201 entries, all as they were",
+				"RocksDB: 201 entries, all as they were");
 	}
 
 	/** The data contain files, states, and a member that has replaced another. */
 	@Test
 	void whatTheSecondReleaseStoredIsReadWholeByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-2.zip", "released/written-2.jar", "WrittenTwo"))
+		assertThat(open("released/kept-2.zip", "WrittenTwo"))
 			.filteredOn((line) -> line.endsWith(" entries and a state, all as they were"))
 			.extracting((line) -> line.substring(0, line.indexOf(':')))
 			.containsExactly("files", "h2", "rocks");
@@ -65,7 +98,7 @@ class ReleasedStorageTests {
 	 */
 	@Test
 	void whatTheThirdReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-3.zip", "released/written-3.jar", "WrittenThree"))
+		assertThat(open("released/kept-3.zip", "WrittenThree"))
 			.filteredOn((line) -> line.endsWith(" and locks, all as they were"))
 			.extracting((line) -> line.substring(0, line.indexOf(':')))
 			.containsExactly("files", "h2", "rocks");
@@ -77,7 +110,7 @@ class ReleasedStorageTests {
 	 */
 	@Test
 	void whatTheFourthReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-4.zip", "released/written-4.jar", "fourth.WrittenFour"))
+		assertThat(open("released/kept-4.zip", "fourth.WrittenFour"))
 			.contains("shared directory: a state, works and locks, all as they were");
 	}
 
@@ -87,7 +120,7 @@ class ReleasedStorageTests {
 	 */
 	@Test
 	void whatTheFifthReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-5.zip", "released/written-5.jar", "fifth.WrittenFive"))
+		assertThat(open("released/kept-5.zip", "fifth.WrittenFive"))
 			.contains("workflows with values, messages and children, all as they were");
 	}
 
@@ -97,7 +130,7 @@ class ReleasedStorageTests {
 	 */
 	@Test
 	void whatTheFifthReleaseStoredInEachModeIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-5-modes.zip", "released/written-5-modes.jar", "fifth.WrittenFive"))
+		assertThat(run("released/kept-5-modes.zip", classPath(MODES), "fifth.WrittenFive", this.directory.toString()))
 			.filteredOn((line) -> line.endsWith(": a state, workflows and locks, all as they were"))
 			.extracting((line) -> line.substring(0, line.indexOf(':')))
 			.containsExactly("database", "disk", "backup");
@@ -109,7 +142,7 @@ class ReleasedStorageTests {
 	 */
 	@Test
 	void whatTheSixthReleaseStoredIsCompletedByTheProgramThatStoredIt() throws Exception {
-		assertThat(open("released/kept-6.zip", "released/written-6.jar", "sixth.WrittenSix", "session", "bucket4j"))
+		assertThat(open("released/kept-6.zip", "sixth.WrittenSix", "session", "bucket4j"))
 			.filteredOn((line) -> line.endsWith(": sessions, buckets and workflows, all as they were"))
 			.extracting((line) -> line.substring(0, line.indexOf(':')))
 			.containsExactly("database", "directory");
@@ -117,7 +150,7 @@ class ReleasedStorageTests {
 
 	@Test
 	void schedulesOfTheSixthReleaseContinueAfterTheirLastTurns() throws Exception {
-		assertThat(open("released/kept-6-schedules.zip", "released/written-6.jar", "schedules.WrittenSchedules"))
+		assertThat(open("released/kept-6-schedules.zip", "schedules.WrittenSchedules"))
 			.contains("turns of 2025: [close 2025-01-03, report 2025-01-03]");
 	}
 
@@ -127,7 +160,7 @@ class ReleasedStorageTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "database", "backup", "directory" })
 	void whatTheSeventhReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
-		assertThat(run("released/kept-7.zip", classPath("released/written-7.jar"), "seventh.WrittenSeven", place))
+		assertThat(run("released/kept-7.zip", classPath(PROGRAMS), "seventh.WrittenSeven", place))
 			.contains(place + ": jobs, queues and workflows, all as they were");
 	}
 
@@ -137,7 +170,7 @@ class ReleasedStorageTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "database", "backup", "seven", "raised", "directory", "log" })
 	void whatTheEighthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
-		assertThat(run("released/kept-8.zip", classPath("released/written-8.jar"), "eighth.WrittenEight", place))
+		assertThat(run("released/kept-8.zip", classPath(PROGRAMS), "eighth.WrittenEight", place))
 			.anyMatch((line) -> line.startsWith(place + ": ") && line.endsWith(", all as they were"));
 	}
 
@@ -145,8 +178,19 @@ class ReleasedStorageTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "node", "backup", "restored", "files", "database", "journal" })
 	void whatTheNinthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
-		assertThat(run("released/kept-9.zip", classPath("released/written-9.jar"), "ninth.WrittenNine", place))
+		assertThat(run("released/kept-9.zip", classPath(PROGRAMS), "ninth.WrittenNine", place))
 			.contains(place + ": entries, retention and positions, all as they were");
+	}
+
+	/**
+	 * The data are named tables, scheduled backups, marks of repair, positions of events,
+	 * and the journals of killed nodes.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "killed", "backup", "repair", "database" })
+	void whatTheTenthReleaseStoredIsCompletedByTheProgramThatStoredIt(String place) throws Exception {
+		assertThat(run("released/kept-10.zip", classPath(PROGRAMS), "tenth.WrittenTen", place))
+			.contains(place + ": entries, events and positions, all as they were");
 	}
 
 	static boolean hasFaketime() {
@@ -154,18 +198,19 @@ class ReleasedStorageTests {
 			.anyMatch((directory) -> Files.isExecutable(Path.of(directory, "faketime")));
 	}
 
-	private List<String> open(String storages, String jar, String program, String... starters) throws Exception {
-		return run(storages, classPath(jar, starters), program, this.directory.toString());
+	private List<String> open(String storages, String program, String... starters) throws Exception {
+		return run(storages, classPath(PROGRAMS, starters), program, this.directory.toString());
 	}
 
 	private List<String> run(String storages, String classPath, String program, String place) throws Exception {
 		unpack(storages);
 		Path output = this.directory.resolve("output");
+		List<String> ports = FreePorts.take(3).stream().map(String::valueOf).toList();
 
 		ProcessBuilder builder = new ProcessBuilder("faketime", "-m", "--exclude-monotonic", NOW,
 				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + FreePorts.take(), "-cp", classPath, program,
-				"open", place)
+				"-XX:+UseSerialGC", "-Xmx256m", NO_SETTINGS, "-Dport=" + ports.getFirst(),
+				"-Dports=" + String.join(",", ports), "-cp", classPath, program, "open", place)
 			.directory(this.directory.toFile())
 			.redirectErrorStream(true)
 			.redirectOutput(output.toFile());
@@ -187,14 +232,18 @@ class ReleasedStorageTests {
 	}
 
 	/** On the class path of the tests, a starter would be part of every application. */
-	private static String classPath(String jar, String... starters) throws Exception {
-		StringJoiner path = new StringJoiner(File.pathSeparator).add(resource(jar).toString());
+	private static String classPath(String sources, String... starters) throws Exception {
+		StringJoiner path = new StringJoiner(File.pathSeparator).add(classesOf(sources).toString());
 		for (String starter : starters) {
 			path.add(Path.of("../modules/omnipaxos-spring-boot-starter-" + starter, "target/classes")
 				.toRealPath()
 				.toString());
 		}
 		return path.add(System.getProperty("java.class.path")).toString();
+	}
+
+	private static Path classesOf(String sources) {
+		return classes.resolve(Path.of(sources).getFileName());
 	}
 
 	private void unpack(String resource) throws Exception {
