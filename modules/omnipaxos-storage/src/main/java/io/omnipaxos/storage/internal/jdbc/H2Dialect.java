@@ -66,6 +66,7 @@ final class H2Dialect implements Dialect {
 		if (IN_MEMORY.matcher(url).matches()) {
 			return new H2Dialect(true, "it is an H2 database in memory", null, false);
 		}
+		EmbeddedH2.checkVersion(connection.getMetaData().getDatabaseProductVersion());
 		if (LastCommits.mayHaveMissed(url)) {
 			logger.warn("H2 opened {} before OmniPaxos could search for its last commits. After a crash, some of them"
 					+ " may be lost. Add ;DATABASE_EVENT_LISTENER='{}' to the URL of the data source, and restart the"

@@ -9,13 +9,11 @@ import io.omnipaxos.support.internal.h2.DeferredCommits;
 import io.omnipaxos.support.internal.h2.EmbeddedH2;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("h2")
 class H2DeferredCommitsTests {
 
 	@TempDir

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
-@Tag("h2")
 class H2JournalStorageTests extends DurableStorageContractTests {
 
 	@TempDir

@@ -12,7 +12,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Opens the files that a crash before each sync would leave. */
-@Tag("h2")
 class H2PowerCutTests {
 
 	private static final long SEED = Long.getLong("omnipaxos.h2.seed", 1);

@@ -13,7 +13,6 @@ import java.sql.Statement;
 import java.util.Random;
 
 import io.omnipaxos.storage.jdbc.H2CommitFinder;
-import org.h2.Driver;
 import org.h2.jdbcx.JdbcDataSource;
 import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.Tag;
@@ -26,14 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 /**
  * A copy of the file between two commits is the same as the file of a process that was
  * killed.
  */
-@Tag("h2")
 class H2RecoveryTests {
 
 	private static final int COMMITS = 150;
@@ -69,7 +66,6 @@ class H2RecoveryTests {
 	/** They may still be in the file, with the numbers of later ones. */
 	@Test
 	void commitsThatH2HasLostBeforeDoNotComeBack() throws Exception {
-		assumeThat(new Driver().getMinorVersion()).as("H2 2.4 loses no commit in this way").isGreaterThan(4);
 		Random random = new Random(SEED);
 		int lost = 0;
 		try (Connection connection = open("live"); Statement statement = connection.createStatement()) {

@@ -25,7 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The file of H2 stays small, and the space that it reuses costs no confirmed write. */
 @Tag("full")
-@Tag("h2")
 class H2SpaceTests {
 
 	private static final long SEED = Long.getLong("omnipaxos.h2.seed", 1);

@@ -9,7 +9,6 @@ import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.Storage;
 import io.omnipaxos.core.storage.StorageOp.Append;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,7 +16,6 @@ import static io.omnipaxos.test.internal.storage.StorageSamples.bytes;
 import static io.omnipaxos.test.internal.storage.StorageSamples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
-@Tag("h2")
 class H2StatisticsTests {
 
 	/** The selectivity of a column that H2 has never analysed. */

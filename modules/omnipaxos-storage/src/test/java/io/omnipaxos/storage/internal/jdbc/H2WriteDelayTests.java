@@ -20,7 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** A database with jobs keeps H2's background writer, which also moves chunks. */
 @Tag("full")
-@Tag("h2")
 class H2WriteDelayTests {
 
 	private static final int JOBS = Effort.times(150);

@@ -22,7 +22,6 @@ import io.omnipaxos.core.storage.StorageOp.StartSession;
 import io.omnipaxos.storage.internal.format.LogHeader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,7 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A copy of the directory between two writes is what a kill would leave. */
-@Tag("h2")
 class JournalTests {
 
 	private static final String JOURNAL = "node.mv.db.journal-1";

@@ -125,9 +125,7 @@ final class ConsistentMaps extends ConcurrentHashMap<Integer, MVMap<?, ?>> {
 
 		@Override
 		public MVMap<?, ?> next() {
-			MVMap<?, ?> map = this.all.get(this.returned++);
-			ConsistentMaps.this.roots.keepEstimateHigh(map);
-			return map;
+			return this.all.get(this.returned++);
 		}
 
 		@Override

@@ -28,6 +28,8 @@ final class CrashRepair {
 
 	private final Method end = method(TransactionStore.class, "endTransaction", Transaction.class, boolean.class);
 
+	private final Method dropChunk = method(FileStore.class, "dropOrphanedChunk", Chunk.class);
+
 	CrashRepair() throws ReflectiveOperationException {
 	}
 
@@ -44,10 +46,7 @@ final class CrashRepair {
 					// H2 has loaded the schema without it, and the file has to agree.
 					continue;
 				}
-				// H2 2.4 has applied the undo log, and only leaves the transaction open.
-				if (!undoLog.isEmpty()) {
-					this.commit.invoke(transactions, open, true);
-				}
+				this.commit.invoke(transactions, open, true);
 				this.end.invoke(transactions, open, true);
 			}
 		}
@@ -64,22 +63,14 @@ final class CrashRepair {
 	}
 
 	/**
-	 * The last commit may list obsolete chunks that the next one has overwritten. H2 2.5
-	 * then frees no space until they are dropped. Earlier versions lack both that fault
-	 * and the method. Has to run while nothing else writes.
+	 * The last commit may list obsolete chunks that the next one has overwritten. H2 then
+	 * frees no space until they are dropped. Has to run while nothing else writes.
 	 */
 	void dropOverwrittenChunks(FileStore<?> file) throws ReflectiveOperationException {
-		Method drop;
-		try {
-			drop = method(FileStore.class, "dropOrphanedChunk", Chunk.class);
-		}
-		catch (NoSuchMethodException ex) {
-			return;
-		}
 		for (Iterator<?> all = ((Deque<?>) this.deadChunks.get(file)).iterator(); all.hasNext();) {
 			if (all.next() instanceof Chunk<?> chunk && chunk.block == 0) {
 				all.remove();
-				drop.invoke(file, chunk);
+				this.dropChunk.invoke(file, chunk);
 			}
 		}
 	}

@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,11 +19,29 @@ import org.slf4j.LoggerFactory;
  */
 public final class EmbeddedH2 {
 
+	/** The build of H2 2.5.252. H2 numbers its builds across all versions. */
+	static final int FIRST_BUILD = 252;
+
+	private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.(\\d+)");
+
 	private static final Logger logger = LoggerFactory.getLogger(EmbeddedH2.class);
 
 	private static final AtomicBoolean warned = new AtomicBoolean();
 
 	private EmbeddedH2() {
+	}
+
+	/**
+	 * Refuses a version of H2 that may overwrite data which it still needs.
+	 * @param version version as the database reports it
+	 */
+	public static void checkVersion(String version) throws SQLException {
+		Matcher numbers = VERSION.matcher(version);
+		if (numbers.lookingAt() && Integer.parseInt(numbers.group(1)) < FIRST_BUILD) {
+			throw new SQLException(("OmniPaxos needs H2 2.5.%s or later, but this is H2 %s, which can lose confirmed"
+					+ " writes in a crash. Use the version of H2 that Spring Boot 4.2 brings")
+				.formatted(FIRST_BUILD, numbers.group()));
+		}
 	}
 
 	/**

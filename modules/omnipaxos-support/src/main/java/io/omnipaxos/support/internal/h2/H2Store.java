@@ -16,7 +16,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.omnipaxos.support.internal.threads.CalmThreads;
 import org.h2.engine.Constants;
 import org.h2.engine.Database;
-import org.h2.engine.DbSettings;
 import org.h2.engine.Session;
 import org.h2.message.DbException;
 import org.h2.mvstore.FileStore;
@@ -37,9 +36,6 @@ import static io.omnipaxos.support.internal.h2.PrivateMembers.method;
  * without it.
  */
 final class H2Store {
-
-	/** The build of H2 2.5.252. */
-	private static final int MOVES_SAFELY = 252;
 
 	/**
 	 * A later minor version may use the same members in a way that our wrappers would
@@ -66,7 +62,7 @@ final class H2Store {
 
 	private final Field committing = field(MVStore.class, "storeOperationInProgress", AtomicBoolean.class);
 
-	private final RootLocks roots = new RootLocks(constant("VERSION_MINOR") < 5);
+	private final RootLocks roots = new RootLocks();
 
 	private final Field sessionLock = field(Session.class, "lock", ReentrantLock.class);
 
@@ -75,9 +71,6 @@ final class H2Store {
 	private final Method writeHeader = method(RandomAccessStore.class, "writeStoreHeader");
 
 	private H2Store(Database database, SingleFileStore file) throws ReflectiveOperationException {
-		if (constant("VERSION_MAJOR") != 2 || constant("VERSION_MINOR") > LAST_KNOWN_MINOR) {
-			throw new ReflectiveOperationException("Its internals are only known up to 2." + LAST_KNOWN_MINOR);
-		}
 		this.database = database;
 		this.store = database.getStore().getMvStore();
 		this.file = file;
@@ -87,8 +80,15 @@ final class H2Store {
 	/** Returns {@code null} unless the database is a file that this process writes. */
 	static @Nullable H2Store of(Connection connection) throws SQLException, ReflectiveOperationException {
 		Database database = LocalDatabase.of(connection);
-		return (database != null && database.getStore().getMvStore().getFileStore() instanceof SingleFileStore file)
-				? new H2Store(database, file) : null;
+		if (database == null || !(database.getStore().getMvStore().getFileStore() instanceof SingleFileStore file)) {
+			return null;
+		}
+		if (constant("VERSION_MAJOR") != 2 || constant("VERSION_MINOR") > LAST_KNOWN_MINOR
+				|| constant("BUILD_ID") < EmbeddedH2.FIRST_BUILD) {
+			throw new ReflectiveOperationException("Its internals are only known from 2.5.%s up to 2.%s"
+				.formatted(EmbeddedH2.FIRST_BUILD, LAST_KNOWN_MINOR));
+		}
+		return new H2Store(database, file);
 	}
 
 	/** The compiler would put in the value of the version that it has seen. */
@@ -155,7 +155,6 @@ final class H2Store {
 		synchronized (this.file) {
 			boolean untouched = this.maps.get(this.store).getClass() == ConcurrentHashMap.class;
 			if (untouched) {
-				preventUnsafeMoves();
 				wrapMaps();
 			}
 			else if (!ordered || !isOnlyShielded()) {
@@ -189,18 +188,6 @@ final class H2Store {
 
 	private ReentrantLock storeLock() throws ReflectiveOperationException {
 		return (ReentrantLock) this.lock.get(this.store);
-	}
-
-	/**
-	 * H2 moves chunks together in the background, and when it closes a file. Earlier
-	 * versions may then overwrite the original of a chunk before any commit names the
-	 * copy.
-	 */
-	private void preventUnsafeMoves() throws ReflectiveOperationException {
-		if (constant("BUILD_ID") < MOVES_SAFELY) {
-			field(DbSettings.class, "maxCompactTime", int.class).setInt(this.database.getSettings(), 0);
-			field(FileStore.class, "autoCompactFillRate", int.class).setInt(this.file, 0);
-		}
 	}
 
 	/** Runs while nothing else writes. */

@@ -15,40 +15,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RootLocks {
 
-	/**
-	 * H2 estimates contention by the attempts that a lock took. At a low estimate, the
-	 * writers of H2 2.4 wait in a way that breaks their transaction if they are
-	 * interrupted.
-	 */
-	private static final int CLAIMED_ATTEMPTS = 1 << 20;
-
 	private final Method tryLock;
 
 	private final Method unlock;
 
-	private final Method unlockWithVersion;
-
-	private final Method dropOldVersions;
-
 	private final Method isSingleWriter;
-
-	private final boolean fragileWaits;
 
 	/** The maps that a commit has locked. Guarded by the lock of the store. */
 	private final Queue<MVMap<?, ?>> locked = new ArrayDeque<>();
 
-	/**
-	 * Creates the locks.
-	 * @param fragileWaits whether this is H2 2.4 or earlier
-	 */
-	RootLocks(boolean fragileWaits) throws NoSuchMethodException {
+	RootLocks() throws NoSuchMethodException {
 		this.tryLock = PrivateMembers.method(RootReference.class, "tryLock", int.class);
 		this.unlock = PrivateMembers.method(MVMap.class, "unlockRoot");
-		this.unlockWithVersion = PrivateMembers.method(RootReference.class, "tryUnlockAndUpdateVersion", long.class,
-				int.class);
-		this.dropOldVersions = PrivateMembers.method(MVMap.class, "removeUnusedOldVersions", RootReference.class);
 		this.isSingleWriter = PrivateMembers.method(MVMap.class, "isSingleWriter");
-		this.fragileWaits = fragileWaits;
 	}
 
 	/**
@@ -58,7 +37,7 @@ final class RootLocks {
 	void lockAll(List<MVMap<?, ?>> maps) {
 		while (this.locked.size() < maps.size()) {
 			int next = this.locked.size();
-			if (invoke(this.tryLock, maps.get(next).getRoot(), CLAIMED_ATTEMPTS) != null) {
+			if (invoke(this.tryLock, maps.get(next).getRoot(), 1) != null) {
 				this.locked.add(maps.get(next));
 			}
 			else {
@@ -66,19 +45,6 @@ final class RootLocks {
 				maps.add(0, maps.remove(next));
 				LockSupport.parkNanos(1);
 			}
-		}
-	}
-
-	/**
-	 * H2 is about to give a locked map the version of its commit, which would reset the
-	 * estimate. So this takes the same step before it, and claims the attempts again.
-	 */
-	void keepEstimateHigh(MVMap<?, ?> map) {
-		long version = map.getStore().getCurrentVersion();
-		if (this.fragileWaits && !map.isClosed() && map.flushAndGetRoot().version < version) {
-			lock(map);
-			invoke(this.unlockWithVersion, map.getRoot(), version, CLAIMED_ATTEMPTS);
-			invoke(this.dropOldVersions, map, map.getRoot());
 		}
 	}
 

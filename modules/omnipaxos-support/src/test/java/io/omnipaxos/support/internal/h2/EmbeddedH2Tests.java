@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
-import org.h2.Driver;
 import org.h2.engine.Database;
 import org.h2.engine.SessionLocal;
 import org.h2.index.Cursor;
@@ -27,7 +26,6 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.table.Table;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,14 +33,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
-@Tag("h2")
 class EmbeddedH2Tests {
 
 	@TempDir
 	private Path directory;
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1.4.200 (2019-10-14)", "2.4.240 (2025-09-22)", "2.5.250" })
+	void anEarlierVersionIsRefused(String version) {
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> EmbeddedH2.checkVersion(version))
+			.withMessageContaining("needs H2 2.5.252 or later, but this is H2 " + version.split(" ")[0] + ",");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2.5.252", "2.6.260", "3.0.1000" })
+	void laterVersionsAreAccepted(String version) {
+		assertThatNoException().isThrownBy(() -> EmbeddedH2.checkVersion(version));
+	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", ";CIPHER=AES" })
@@ -204,7 +215,7 @@ class EmbeddedH2Tests {
 			});
 			Thread writer = new Thread(write);
 
-			RootLocks roots = new RootLocks(false);
+			RootLocks roots = new RootLocks();
 			roots.lock(stock);
 			try {
 				writer.start();
@@ -225,7 +236,7 @@ class EmbeddedH2Tests {
 			EmbeddedH2.protect(connection);
 			MVStore store = storeOf(connection);
 			MVMap<Long, String> undoLog = store.openMap("undo", new MVMap.Builder<Long, String>().singleWriter());
-			RootLocks roots = new RootLocks(false);
+			RootLocks roots = new RootLocks();
 			FutureTask<Boolean> rollback = new FutureTask<>(() -> {
 				roots.lock(undoLog);
 				store.commit();
@@ -248,7 +259,6 @@ class EmbeddedH2Tests {
 
 	@Test
 	void aChangeOfTheSchemaThatWasStoredDuringItsCommitLosesNoLaterRow() throws Exception {
-		assumeThat(new Driver().getMinorVersion()).as("H2 2.4 has this fault in its own recovery").isGreaterThan(4);
 		try (Connection connection = open(""); Statement sql = connection.createStatement()) {
 			EmbeddedH2.protect(connection);
 			sql.execute("create table orders (id int)");
@@ -276,7 +286,7 @@ class EmbeddedH2Tests {
 		MVMap<?, ?> table = store.openMap("table." + tableId);
 		int changes = undoLog.size();
 		FutureTask<Boolean> commit = new FutureTask<>(() -> session.commit(false), true);
-		RootLocks roots = new RootLocks(false);
+		RootLocks roots = new RootLocks();
 		roots.lock(table);
 		try {
 			new Thread(commit).start();

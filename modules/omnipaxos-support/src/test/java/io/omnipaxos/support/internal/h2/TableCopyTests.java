@@ -23,7 +23,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchIllegalStateException;
 
-@Tag("h2")
 class TableCopyTests {
 
 	private static final String TABLES = """
