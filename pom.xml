@@ -71,7 +71,7 @@
 		<checker-qual.version>4.5.0</checker-qual.version>
 		<jctools.version>4.0.7</jctools.version>
 		<rocksdb.version>11.14.0</rocksdb.version>
-		<kubernetes.version>27.0.1</kubernetes.version>
+		<kubernetes.version>28.0.0</kubernetes.version>
 		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
@@ -459,26 +459,6 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- The tests of the starter with what the last build has compiled, on an early patch of Spring Boot 4.0, which has Jackson 3.0. -->
-			<id>boot-4.0</id>
-			<properties>
-				<spring-boot.version>4.0.3</spring-boot.version>
-				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
-				<maven.main.skip>true</maven.main.skip>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<!-- The same on a late patch of Spring Boot 4.1. -->
-			<id>boot-4.1</id>
-			<properties>
-				<spring-boot.version>4.1.2</spring-boot.version>
-				<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
-				<maven.main.skip>true</maven.main.skip>
-				<skipTests>true</skipTests>
-			</properties>
-		</profile>
-		<profile>
 			<!-- Modules that an application does not need. -->
 			<id>with-tests</id>
 			<activation>
@@ -491,7 +471,6 @@
 				<module>benchmarks/store</module>
 				<module>examples/manual</module>
 				<module>system-tests</module>
-				<module>system-tests/earliest-boot</module>
 				<module>system-tests/ordinary-service</module>
 				<module>system-tests/test-summary</module>
 			</modules>
@@ -755,7 +734,6 @@
 								<excludeArtifact>store-benchmark</excludeArtifact>
 								<excludeArtifact>manual-examples</excludeArtifact>
 								<excludeArtifact>system-tests</excludeArtifact>
-								<excludeArtifact>earliest-boot</excludeArtifact>
 								<excludeArtifact>ordinary-service</excludeArtifact>
 								<excludeArtifact>test-summary</excludeArtifact>
 							</excludeArtifacts>

@@ -4,6 +4,6 @@ setlocal
 cd /d "%~dp0"
 if defined JAVA_HOME set "PATH=%JAVA_HOME%\bin;%PATH%"
 set "sources=playground\src\main\java" & set "classes=playground\target\launcher"
-javac -J-XX:TieredStopAtLevel=1 --release 17 -d %classes% -sourcepath %sources% %sources%\io\omnipaxos\playground\launcher\RunCluster.java
-if errorlevel 1 (echo run-cluster: needs a JDK 17 or later, in JAVA_HOME or on the PATH 1>&2 & exit /b 1)
+javac -J-XX:TieredStopAtLevel=1 --release 25 -d %classes% -sourcepath %sources% %sources%\io\omnipaxos\playground\launcher\RunCluster.java
+if errorlevel 1 (echo run-cluster: needs a JDK 25 or later, in JAVA_HOME or on the PATH 1>&2 & exit /b 1)
 java -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp %classes% io.omnipaxos.playground.launcher.RunCluster %*

@@ -15,7 +15,7 @@
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 		<aeron.version>1.51.0</aeron.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
-		<jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+		<jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
 		<jmh.version>1.37</jmh.version>
 		<jraft.version>1.4.1</jraft.version>
 		<ratis.version>3.3.0</ratis.version>
@@ -203,22 +203,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<!-- Spring Boot 4.0 does not manage the version of gRPC, and Maven reads every module. -->
-			<id>boot-4.0</id>
-			<dependencyManagement>
-				<dependencies>
-					<dependency>
-						<groupId>io.grpc</groupId>
-						<artifactId>grpc-bom</artifactId>
-						<version>1.84.1</version>
-						<type>pom</type>
-						<scope>import</scope>
-					</dependency>
-				</dependencies>
-			</dependencyManagement>
-		</profile>
-	</profiles>
 </project>

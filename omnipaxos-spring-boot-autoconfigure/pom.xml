@@ -219,20 +219,4 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<!-- See the parent. -->
-			<id>boot-4.0</id>
-			<properties>
-				<skipTests>false</skipTests>
-			</properties>
-		</profile>
-		<profile>
-			<id>boot-4.1</id>
-			<properties>
-				<skipTests>false</skipTests>
-			</properties>
-		</profile>
-	</profiles>
 </project>

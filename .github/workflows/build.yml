@@ -19,11 +19,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04]
-        java: [17, 25]
         command: [mvn -B -ntp verify, .ci/run]
         include:
-          - { os: windows-latest, java: 25, command: mvn -B -ntp verify }
-          - { os: macos-latest, java: 25, command: mvn -B -ntp verify }
+          - { os: windows-latest, command: mvn -B -ntp verify }
+          - { os: macos-latest, command: mvn -B -ntp verify }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -32,7 +31,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       - run: ${{ matrix.command }}
       - if: failure()

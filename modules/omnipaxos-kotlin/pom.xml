@@ -81,14 +81,12 @@
 				<version>${kotlin.version}</version>
 				<configuration>
 					<jvmTarget>${java.version}</jvmTarget>
-					<!-- The Kotlin of Spring Boot 4.0, whose compiler reads no later metadata. -->
-					<languageVersion>2.2</languageVersion>
-					<apiVersion>2.2</apiVersion>
+					<!-- The Kotlin of Spring Boot 4.2, whose compiler reads no later metadata. -->
+					<languageVersion>2.4</languageVersion>
+					<apiVersion>2.4</apiVersion>
 					<javaParameters>true</javaParameters>
 					<args>
 						<arg>-Werror</arg>
-						<!-- The compiler has deprecated that version. -->
-						<arg>-Xsuppress-version-warnings</arg>
 						<arg>-Xjspecify-annotations=strict</arg>
 					</args>
 				</configuration>

@@ -16,7 +16,6 @@ import javax.tools.ToolProvider;
 import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -34,7 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("long")
 @Isolated("The number of orders depends on the processor's time")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "needs Linux on x86-64")
-@EnabledIf(value = "hasJdk25", disabledReason = "needs a JDK 25: -Dlives.jvm=/path/to/jdk-25/bin/java")
 class ThreadOrdersTests {
 
 	private static final Path SOURCES = Path.of("src/test/resources/orders").toAbsolutePath();
@@ -51,20 +49,10 @@ class ThreadOrdersTests {
 
 	private static Fray fray;
 
-	static boolean hasJdk25() throws IOException {
-		return Files.exists(jdk().resolve("bin/jlink"))
-				&& Files.readString(jdk().resolve("release")).contains("JAVA_VERSION=\"25");
-	}
-
-	private static Path jdk() throws IOException {
-		String java = System.getProperty("lives.jvm", "");
-		return java.isEmpty() ? Path.of(System.getProperty("java.home"))
-				: Path.of(java).toRealPath().resolve("../..").normalize();
-	}
-
 	@BeforeAll
 	static void install() throws Exception {
-		fray = Fray.install(jdk(), SOURCES.resolve("pom.xml"), Files.createDirectories(WORK));
+		fray = Fray.install(Path.of(System.getProperty("java.home")), SOURCES.resolve("pom.xml"),
+				Files.createDirectories(WORK));
 		try (Stream<Path> files = Files.list(SOURCES)) {
 			compile(files.filter((file) -> file.toString().endsWith(".java")).toList(), emptied("scenarios"));
 		}
@@ -99,7 +87,7 @@ class ThreadOrdersTests {
 
 	private static void compile(List<Path> sources, Path directory) {
 		String[] arguments = Stream
-			.concat(Stream.of("-proc:none", "--release", "17", "-cp", LIBRARIES, "-d", directory.toString()),
+			.concat(Stream.of("-proc:none", "-cp", LIBRARIES, "-d", directory.toString()),
 					sources.stream().map(Path::toString))
 			.toArray(String[]::new);
 		ByteArrayOutputStream errors = new ByteArrayOutputStream();

@@ -1,6 +1,8 @@
 package io.omnipaxos.session;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionProperties;
+import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,6 +43,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.convert.ConversionService;
+import org.springframework.session.MapSession;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.UuidSessionIdGenerator;
@@ -116,7 +120,12 @@ public final class OmniPaxosSessionAutoConfiguration {
 					+ " kept, and AsyncContext.complete() saves none. See docs/guides/sessions.md");
 			return new ClusterSessionRepository(new TableCalls(table, () -> cause(table, node, watch.getObject())),
 					codec, ids.getIfUnique(UuidSessionIdGenerator::getInstance),
-					sessionScoped(context.getBeanFactory()), ConfiguredTimeout.of(context), capacity, events);
+					sessionScoped(context.getBeanFactory()), timeoutOf(context), capacity, events);
+		}
+
+		private static Duration timeoutOf(ConfigurableApplicationContext context) {
+			return Objects.requireNonNullElse(context.getBean(SessionTimeout.class).getTimeout(),
+					MapSession.DEFAULT_MAX_INACTIVE_INTERVAL);
 		}
 
 		private static String cause(Replicated<SessionTable> table, OmniPaxosNode node, ProgressWatch watch) {

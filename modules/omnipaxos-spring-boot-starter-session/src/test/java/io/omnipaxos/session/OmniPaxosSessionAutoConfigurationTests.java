@@ -106,6 +106,12 @@ class OmniPaxosSessionAutoConfigurationTests {
 	}
 
 	@Test
+	void sessionsLastHalfAnHourByDefault() {
+		this.runner.run((context) -> assertThat(Site.patientSessions(context).createSession().getMaxInactiveInterval())
+			.hasMinutes(30));
+	}
+
+	@Test
 	void configuredTimeoutOfZeroMeansNever() {
 		this.runner.withPropertyValues("spring.session.timeout=0").run((context) -> {
 			ClusterSessionRepository sessions = Site.patientSessions(context);

@@ -62,9 +62,7 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 			Change the class as described. docs/state/rules.md explains what a state may contain, and docs/state/changing-types.md \
 			what commands and their results may contain.""";
 
-	private static final String UPGRADE = """
-			Upgrade the application's parent or platform to Spring Boot 4. On earlier versions, the logs can't be kept \
-			in a database, and health does not report the node.""";
+	private static final String UPGRADE = "Upgrade the application's parent or platform to Spring Boot 4.2.";
 
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {

@@ -90,10 +90,10 @@ class OwnApplicationIT {
 		FileSystemUtils.copyRecursively(STARTER, this.directory);
 		Path build = this.directory.resolve(BuildTool.GRADLE.file);
 		Files.writeString(build,
-				Files.readString(build).replaceFirst("(springframework.boot' version) '.*'", "$1 '4.1.2'"));
+				Files.readString(build).replaceFirst("(springframework.boot' version) '.*'", "$1 '4.2.0'"));
 		try (Terminal terminal = BuildTool.GRADLE.terminal(this.directory)) {
-			assertThat(terminal.type("gradle -q dependencies --configuration runtimeClasspath")).contains("-> 4.1.2")
-				.doesNotContain("4.1.2 -> ");
+			assertThat(terminal.type("gradle -q dependencies --configuration runtimeClasspath")).contains("-> 4.2.0")
+				.doesNotContain("4.2.0 -> ");
 		}
 	}
 

@@ -30,10 +30,23 @@ class RunClusterTests {
 	@Test
 	void namesAnOldJdkThatCannotCompileIt() throws IOException {
 		Path javac = Files.createDirectories(this.directory.resolve("jdk/bin")).resolve("javac");
-		Files.writeString(javac, "[ $1 = -version ] && echo javac 11.0.30");
+		Files.writeString(javac, "[ $1 = -version ] && echo javac 21.0.9");
 		assertThat(javac.toFile().setExecutable(true)).isTrue();
 		try (Terminal terminal = new Terminal(this.directory, Map.of("JAVA_HOME", "jdk"))) {
-			assertThat(terminal.type("! ./run-cluster")).contains("needs a JDK 17 or later, and found: javac 11.0.30");
+			assertThat(terminal.type("! ./run-cluster")).contains("needs a JDK 25 or later, and found: javac 21.0.9");
+		}
+	}
+
+	@Test
+	void namesAnOldJdkThatCannotRunWhatAnotherHasCompiled() throws IOException {
+		Path bin = Files.createDirectories(this.directory.resolve("jdk/bin"));
+		Files.writeString(bin.resolve("javac"), "echo javac 21.0.9");
+		Files.writeString(bin.resolve("java"), "echo 'openjdk version \"21.0.9\"' >&2");
+		try (Terminal terminal = new Terminal(this.directory, Map.of())) {
+			terminal.type("chmod +x jdk/bin/* && ./run-cluster --help");
+
+			assertThat(terminal.type("! JAVA_HOME=jdk ./run-cluster"))
+				.contains("needs a JDK 25 or later, and found: javac 21.0.9");
 		}
 	}
 

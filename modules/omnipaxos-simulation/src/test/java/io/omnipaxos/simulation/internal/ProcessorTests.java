@@ -29,12 +29,9 @@ import io.omnipaxos.simulation.internal.jvm.Surroundings;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class ProcessorTests {
 
 	private static final long HOUR = TimeUnit.HOURS.toNanos(1);

@@ -13,7 +13,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.ser.ValueSerializerModifier;
-import tools.jackson.databind.ser.std.StdDelegatingSerializer;
+import tools.jackson.databind.ser.std.StdConvertingSerializer;
 import tools.jackson.databind.type.MapType;
 import tools.jackson.databind.type.TypeFactory;
 import tools.jackson.databind.util.StdConverter;
@@ -25,13 +25,11 @@ final class MapsInOrder extends ValueSerializerModifier {
 
 	private static final List<Class<?>> ORDERED = List.of(SortedMap.class, LinkedHashMap.class, EnumMap.class);
 
-	/** The replacement of the deprecated serializer does not exist in Jackson 3.0. */
 	@Override
-	@SuppressWarnings("deprecation")
 	public ValueSerializer<?> modifyMapSerializer(SerializationConfig config, MapType type,
 			BeanDescription.Supplier description, ValueSerializer<?> serializer) {
 		return ORDERED.stream().anyMatch(type::isTypeOrSubTypeOf) ? serializer
-				: new StdDelegatingSerializer(new InOrder(type));
+				: new StdConvertingSerializer(new InOrder(type));
 	}
 
 	private static final class InOrder extends StdConverter<Map<?, ?>, Map<?, ?>> {

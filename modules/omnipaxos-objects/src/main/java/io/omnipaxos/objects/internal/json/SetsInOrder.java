@@ -16,7 +16,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.ser.ValueSerializerModifier;
-import tools.jackson.databind.ser.std.StdDelegatingSerializer;
+import tools.jackson.databind.ser.std.StdConvertingSerializer;
 import tools.jackson.databind.type.CollectionType;
 import tools.jackson.databind.type.TypeFactory;
 import tools.jackson.databind.util.StdConverter;
@@ -42,15 +42,13 @@ final class SetsInOrder extends ValueSerializerModifier {
 		this.views = views;
 	}
 
-	/** The replacement of the deprecated serializer does not exist in Jackson 3.0. */
 	@Override
-	@SuppressWarnings("deprecation")
 	public ValueSerializer<?> modifyCollectionSerializer(SerializationConfig config, CollectionType type,
 			BeanDescription.Supplier description, ValueSerializer<?> serializer) {
 		Class<?> set = type.getRawClass();
 		return (Set.class.isAssignableFrom(set)
 				&& ORDERED.stream().noneMatch((ordered) -> ordered.isAssignableFrom(set)))
-						? new StdDelegatingSerializer(new InOrder(type, this.views)) : serializer;
+						? new StdConvertingSerializer(new InOrder(type, this.views)) : serializer;
 	}
 
 	private static final class InOrder extends StdConverter<Set<?>, List<?>> {

@@ -328,11 +328,9 @@ final class TypeSurvey {
 		lookAtState(type, restored, empty, path);
 	}
 
-	@SuppressWarnings("deprecation")
 	private void lookAtComponent(BeanPropertyDefinition component, String path) {
 		AnnotatedMember member = component.getAccessor();
-		// Jackson 3.0 fails to list the annotations of a member that has none.
-		boolean plain = member._annotationMap() == null || member.annotations()
+		boolean plain = member.annotations()
 			.map((annotation) -> (Class<?>) annotation.annotationType())
 			.filter((annotation) -> annotation.getName().contains(".jackson."))
 			.allMatch(NAMING::contains);

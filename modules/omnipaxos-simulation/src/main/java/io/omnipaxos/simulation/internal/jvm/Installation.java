@@ -38,10 +38,6 @@ public final class Installation {
 	}
 
 	private static void install() {
-		if (Runtime.version().feature() < 25) {
-			throw new IllegalStateException(
-					"Simulated worlds need a JDK 25 or later, and this is " + Runtime.version());
-		}
 		Instrumentation jvm = ByteBuddyAgent.install();
 		try {
 			jvm.appendToBootstrapClassLoaderSearch(new JarFile(jarOfSurroundings().toFile()));

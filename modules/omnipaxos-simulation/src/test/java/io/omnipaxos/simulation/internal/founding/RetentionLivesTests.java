@@ -2,14 +2,11 @@ package io.omnipaxos.simulation.internal.founding;
 
 import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 @Tag("full")
 @Tag("seeded")
 class RetentionLivesTests {

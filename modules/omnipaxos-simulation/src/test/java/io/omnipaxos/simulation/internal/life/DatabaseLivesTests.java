@@ -3,13 +3,10 @@ package io.omnipaxos.simulation.internal.life;
 import io.omnipaxos.simulation.Holds;
 import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Instances that share a database keep all guarantees, as long as it loses nothing. */
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class DatabaseLivesTests {
 
 	@Test

@@ -4,14 +4,11 @@ import io.omnipaxos.simulation.Holds;
 import io.omnipaxos.simulation.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /**
  * With all kinds of faults, scheduled commands are applied once, a lock has at most one
  * holder, and each event is in every table once, with a single effect.
  */
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class LocksTimeAndEventsTests {
 
 	@Test

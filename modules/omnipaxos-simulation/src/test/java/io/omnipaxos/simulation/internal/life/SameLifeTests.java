@@ -9,8 +9,6 @@ import java.util.stream.LongStream;
 import io.omnipaxos.simulation.Bookings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The order of {@code Set.of}, identity hash codes and the loaded classes differ between
  * processes, but simulations must not.
  */
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 @Tag("full")
 class SameLifeTests {
 

@@ -25,13 +25,10 @@ import io.omnipaxos.simulation.internal.jvm.SimulatedProcess;
 import io.omnipaxos.support.internal.shared.SharedStorage;
 import io.omnipaxos.test.internal.Effort;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What only instances on a database do: they poll, and notice lost commits. */
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class SharedLogLivesTests {
 
 	@Test

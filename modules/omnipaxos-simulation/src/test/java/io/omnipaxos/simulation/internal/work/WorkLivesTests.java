@@ -7,11 +7,8 @@ import io.omnipaxos.simulation.Seeds;
 import io.omnipaxos.simulation.internal.life.Application;
 import io.omnipaxos.simulation.internal.life.Explanation;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** Durable methods end, and their steps count once, whatever happens to their nodes. */
-@EnabledForJreRange(min = JRE.JAVA_25, disabledReason = "Simulated worlds need a JDK 25 or later")
 class WorkLivesTests {
 
 	@Test
