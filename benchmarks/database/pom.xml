@@ -87,12 +87,12 @@
 		<dependency>
 			<groupId>org.jobrunr</groupId>
 			<artifactId>jobrunr</artifactId>
-			<version>9.0.1</version>
+			<version>9.1.1</version>
 		</dependency>
 		<dependency>
 			<groupId>com.github.kagkarlsson</groupId>
 			<artifactId>db-scheduler</artifactId>
-			<version>16.7.1</version>
+			<version>16.12.0</version>
 		</dependency>
 	</dependencies>
 
