@@ -116,7 +116,8 @@ class DocumentedNamesTests {
 
 	@Test
 	void reasonsKeepTheirCodes() throws Exception {
-		assertKept(firstColumn("docs/operate/troubleshooting.md"), OperationsGuideTests.codes()::contains);
+		assertKept(firstColumn("docs/operate/troubleshooting.md"), (code) -> OperationsGuideTests.codes().contains(code)
+				|| CODE.contains("\"code\", \"%s\"".formatted(code)));
 	}
 
 	@Test
