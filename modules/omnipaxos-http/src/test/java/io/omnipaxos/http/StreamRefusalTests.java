@@ -9,14 +9,19 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.http.internal.recognising.Members;
+import io.omnipaxos.http.internal.recognising.StreamOpening;
+import io.omnipaxos.http.internal.recognising.StreamRefusedException;
 import io.omnipaxos.http.internal.sending.Retry;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.Release;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * An invalid stream is answered with a status and a reason, and none of its messages
@@ -76,6 +82,18 @@ class StreamRefusalTests {
 		assertThat(answer.statusCode()).isEqualTo(status);
 		assertThat(answer.body()).contains(reason);
 		assertThat(this.handler.received()).hasSize((status == 204) ? 1 : 0);
+	}
+
+	@Test
+	void thePreviousReleaseIsRefusedAtTheNewestFormatLevel() {
+		Map<String, String> headers = new HashMap<>(HandMadeStream.headers(1));
+		headers.put("OmniPaxos-Release", Integer.toString(Release.PREVIOUS));
+		FormatLevel level = new FormatLevel();
+		level.update(FormatLevels.NEWEST);
+
+		assertThatExceptionOfType(StreamRefusedException.class)
+			.isThrownBy(() -> StreamOpening.read(headers::get, level))
+			.withMessageContaining("can't read the cluster's format level 11");
 	}
 
 	static Stream<Arguments> wrongHeaders() {

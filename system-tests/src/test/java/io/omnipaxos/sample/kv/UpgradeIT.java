@@ -2,16 +2,20 @@ package io.omnipaxos.sample.kv;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.released.NeedsPreviousRelease;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * A cluster of the previous release is upgraded node by node while clients use all of its
- * nodes, and reverted.
+ * nodes, and reverted. After a second upgrade, its format level is raised.
  */
 @NeedsPreviousRelease
 class UpgradeIT {
@@ -33,8 +37,11 @@ class UpgradeIT {
 	@Test
 	@Tag("full")
 	void aClusterIsUpgradedTakenBackAndUpgradedAgain() throws IOException {
-		rollOut("upgrade-and-back",
-				List.of(UnpackedSample.program(), UnpackedSample.previous(), UnpackedSample.program()));
+		List<String> raising = Stream
+			.concat(UnpackedSample.program().stream(),
+					Stream.of("--%s=%s".formatted(FormatLevel.PROPERTY, FormatLevels.NEWEST)))
+			.toList();
+		rollOut("upgrade-and-back", List.of(UnpackedSample.program(), UnpackedSample.previous(), raising));
 	}
 
 	private static void rollOut(String name, List<List<String>> versions) throws IOException {
@@ -54,6 +61,21 @@ class UpgradeIT {
 			check(cluster, clients);
 			orders.check();
 			sellers.check(cluster.nodes());
+			checkNoWayBack(cluster);
+		}
+	}
+
+	private static void checkNoWayBack(SampleCluster cluster) {
+		for (SampleNode node : cluster.nodes()) {
+			await().until(() -> node.client().get("actuator/omnipaxos").ok().body().at("/format/level").asInt(0),
+					(level) -> level == FormatLevels.NEWEST);
+		}
+		for (SampleNode node : cluster.nodes().subList(0, 2)) {
+			node.stop();
+			node.become(UnpackedSample.previous());
+			node.start();
+			assertThat(node.awaitExit()).isNotZero();
+			assertThat(node.output()).contains("(format level 11)");
 		}
 	}
 
