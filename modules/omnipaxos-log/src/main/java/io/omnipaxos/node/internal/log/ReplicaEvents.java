@@ -103,32 +103,15 @@ public final class ReplicaEvents {
 				this.watches.decided(decided.from(), decided.entries());
 			}
 			case Notice.SnapshotInstalled installed -> forEachTap((tap) -> tap.decided(installed.snapshot().index()));
-			case Notice.LeaderChanged change -> {
-				NodeId leader = change.leader();
-				logger.atLevel(this.elections)
-					.log("Log {}: {} leads with ballot {}", this.log, (leader != null) ? name(leader) : "no node",
-							change.ballot());
-				tellListeners((listener) -> listener.leaderChanged(this.log, change));
-			}
+			case Notice.LeaderChanged change -> leaderChanged(change);
 			case Notice.Stopped stopped -> {
 				logger.info("Log {}: the configuration was ended by {}, the next one is {}", this.log,
 						stopped.stopSign().id(), stopped.stopSign().next());
 				forEachTap((tap) -> tap.sealed(stopped.index() + 1));
 				tellListeners((listener) -> listener.configurationStopped(this.log, stopped));
 			}
-			case Notice.MembersChanged change -> {
-				logger.info("Log {}: continues in {}, where this node {}, from index {}", this.log,
-						change.membership().configuration().describe(this::name),
-						change.member() ? "votes" : "has no vote", change.index());
-				this.forgetfulTrim.members(change.membership().configuration().nodes().size());
-				tellListeners((listener) -> listener.membersChanged(this.log, change));
-			}
-			case Notice.CatchUpImpossible lack -> {
-				logger
-					.error("Log {}: this node lacks the entries from {} on, and the other nodes have trimmed them up to"
-							+ " {}. It can't catch up", this.log, lack.from(), lack.availableFrom());
-				tellListeners((listener) -> listener.catchUpImpossible(this.log, lack));
-			}
+			case Notice.MembersChanged change -> membersChanged(change);
+			case Notice.CatchUpImpossible lack -> catchUpImpossible(lack);
 			case Notice.Compacted done when this.forgetfulTrim.begins(done) -> {
 				logger.warn("Log {}: it is in memory, and was trimmed up to {}. A node that restarts is empty, and"
 						+ " can no longer get the trimmed entries, so it can't catch up. Take snapshots instead",
@@ -140,6 +123,28 @@ public final class ReplicaEvents {
 				// These need no line in the log, and no listener.
 			}
 		}
+	}
+
+	private void leaderChanged(Notice.LeaderChanged change) {
+		NodeId leader = change.leader();
+		logger.atLevel(this.elections)
+			.log("Log {}: {} leads with ballot {}", this.log, (leader != null) ? name(leader) : "no node",
+					change.ballot());
+		tellListeners((listener) -> listener.leaderChanged(this.log, change));
+	}
+
+	private void membersChanged(Notice.MembersChanged change) {
+		logger.info("Log {}: continues in {}, where this node {}, from index {}", this.log,
+				change.membership().configuration().describe(this::name), change.member() ? "votes" : "has no vote",
+				change.index());
+		this.forgetfulTrim.members(change.membership().configuration().nodes().size());
+		tellListeners((listener) -> listener.membersChanged(this.log, change));
+	}
+
+	private void catchUpImpossible(Notice.CatchUpImpossible lack) {
+		logger.error("Log {}: this node lacks the entries from {} on, and the other nodes have trimmed them up to"
+				+ " {}. It can't catch up", this.log, lack.from(), lack.availableFrom());
+		tellListeners((listener) -> listener.catchUpImpossible(this.log, lack));
 	}
 
 	private String name(NodeId node) {

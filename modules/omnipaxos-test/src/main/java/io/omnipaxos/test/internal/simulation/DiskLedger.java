@@ -148,23 +148,8 @@ final class DiskLedger {
 			case StorageOp.SetDecided set -> decide(set);
 			case StorageOp.StageSnapshot stage ->
 				must(this.staged.add(stage), "pieces of a snapshot are staged in order", op);
-			case StorageOp.InstallSnapshot install -> {
-				long index = install.id().index();
-				must(install.id().equals(this.staged.id()), "a snapshot that is installed was staged", op);
-				must(index <= this.chosen.length() && index >= this.compacted, "a snapshot is of what is decided", op);
-				must(WholeContentFolder.entries(this.staged.content())
-					.equals(this.chosen.texts(install.id().base(), index)),
-						"a snapshot is the fold of exactly its entries", op);
-				must(install.sessions().equals(this.chosen.sessionsAt(index)), "a snapshot's session table fits", op);
-				compacted(index, op);
-			}
-			case StorageOp.Trim trim -> {
-				must(trim.index() <= this.decided, "only what is decided is trimmed", op);
-				must(trim.index() >= this.compacted, "a log is not trimmed twice", op);
-				must(trim.sessions().equals(this.chosen.sessionsAt(trim.index())), "the session table of a trim fits",
-						op);
-				compacted(trim.index(), op);
-			}
+			case StorageOp.InstallSnapshot install -> install(install);
+			case StorageOp.Trim trim -> trim(trim);
 		}
 	}
 
@@ -184,6 +169,23 @@ final class DiskLedger {
 		this.rest.dropBelow(set.index());
 		must(set.sessions().equals(this.chosen.sessionsAt(set.index())), "the session table fits the decided index",
 				set);
+	}
+
+	private void install(StorageOp.InstallSnapshot install) {
+		long index = install.id().index();
+		must(install.id().equals(this.staged.id()), "a snapshot that is installed was staged", install);
+		must(index <= this.chosen.length() && index >= this.compacted, "a snapshot is of what is decided", install);
+		must(WholeContentFolder.entries(this.staged.content()).equals(this.chosen.texts(install.id().base(), index)),
+				"a snapshot is the fold of exactly its entries", install);
+		must(install.sessions().equals(this.chosen.sessionsAt(index)), "a snapshot's session table fits", install);
+		compacted(index, install);
+	}
+
+	private void trim(StorageOp.Trim trim) {
+		must(trim.index() <= this.decided, "only what is decided is trimmed", trim);
+		must(trim.index() >= this.compacted, "a log is not trimmed twice", trim);
+		must(trim.sessions().equals(this.chosen.sessionsAt(trim.index())), "the session table of a trim fits", trim);
+		compacted(trim.index(), trim);
 	}
 
 	private void compacted(long index, StorageOp op) {
