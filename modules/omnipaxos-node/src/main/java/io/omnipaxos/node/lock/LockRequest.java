@@ -79,7 +79,7 @@ final class LockRequest<T> extends CompletableFuture<T> {
 		return isDone() ? join() : valueIfAbsent;
 	}
 
-	/** Overrides a method that exists since JDK 19. */
+	@Override
 	public T resultNow() {
 		return join();
 	}

@@ -49,6 +49,8 @@ public final class EmbeddedH2 {
 	 * memory, or one that is protected already. If this version of H2 lacks the means, it
 	 * warns once, and leaves the database as it is.
 	 * @return whether the database is protected
+	 * @throws SQLException if it is a file of an H2 that is {@linkplain #checkVersion too
+	 * old}
 	 */
 	public static boolean protect(Connection connection) throws SQLException {
 		try {
@@ -59,6 +61,7 @@ public final class EmbeddedH2 {
 			return store != null;
 		}
 		catch (ReflectiveOperationException | InaccessibleObjectException | LinkageError ex) {
+			checkVersion(connection.getMetaData().getDatabaseProductVersion());
 			warn(connection, ex);
 			return false;
 		}
