@@ -26,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 public record Effects(List<Envelope> messages, List<StorageOp> writes, List<Notice> notices,
 		List<PieceReading> readings, @Nullable SnapshotTask snapshot) {
 
+	/** Creates effects without a snapshot task. */
+	public Effects(List<Envelope> messages, List<StorageOp> writes, List<Notice> notices, List<PieceReading> readings) {
+		this(messages, writes, notices, readings, null);
+	}
+
 	/** Returns whether there is nothing to do. */
 	public boolean isEmpty() {
 		return this.messages.isEmpty() && this.writes.isEmpty() && this.notices.isEmpty() && this.readings.isEmpty()

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries messages between the nodes of a cluster. May lose, repeat and reorder them,
  * which the protocol tolerates. All logs of a node share one transport.
+ * <p>
+ * It has to carry every type of message. A node with a disk waits thirty seconds before
+ * it votes with a peer whose answers to its questions don't arrive.
  */
 public interface Transport extends AutoCloseable {
 

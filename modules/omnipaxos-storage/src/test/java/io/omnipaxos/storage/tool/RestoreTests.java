@@ -289,7 +289,7 @@ class RestoreTests {
 					if (message.message() instanceof BarrierRequest) {
 						RestoreTests.this.original.node(1).log(PRICES).append("p").thenRun(sending);
 					}
-					else if (!(message.message() instanceof Question)) {
+					else if (!(message.message() instanceof Question question) || question.topic().equals("disk")) {
 						sending.run();
 					}
 				}

@@ -153,7 +153,7 @@ final class OlderCopies {
 	}
 
 	private void send(NodeId peer, Contact contact, Question question) {
-		var unused = this.exchange.ask(peer, TOPIC, JSON.writeValueAsBytes(question), PATIENCE)
+		var _ = this.exchange.ask(peer, TOPIC, JSON.writeValueAsBytes(question), PATIENCE)
 			.thenAccept((reply) -> take(peer, contact, question, JSON.readValue(reply, Reply.class)))
 			.exceptionally((failure) -> {
 				logger.debug("The question to {} about this node's storage is repeated", peer, failure);

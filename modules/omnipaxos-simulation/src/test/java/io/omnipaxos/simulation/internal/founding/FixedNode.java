@@ -16,6 +16,7 @@ import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.message.NodeMessage.Question;
 import io.omnipaxos.core.model.ClusterConfig;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.model.Payload;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageFactoryDecorator;
@@ -41,6 +42,10 @@ final class FixedNode {
 	static final EntryType<String> EVENTS = EntryType.of(String.class).named("events");
 
 	static final int RETAINED = 60;
+
+	/** Peers answer this question, but have nothing to remember or to compare. */
+	private static final Payload NOTHING_OF_A_DISK = Payload.ofText("""
+			{"storageId": "", "progress": {"decided": {}, "abstains": false}, "lengths": {}}""");
 
 	private final Platform platform;
 
@@ -120,8 +125,13 @@ final class FixedNode {
 
 			@Override
 			public void send(String log, List<Envelope> messages) {
-				if (FixedNode.this.guarded || !(messages.get(0).message() instanceof Question)) {
+				Envelope first = messages.get(0);
+				if (FixedNode.this.guarded || !(first.message() instanceof Question question)) {
 					super.send(log, messages);
+				}
+				else if (question.topic().equals("disk")) {
+					super.send(log, List.of(new Envelope(first.from(), first.to(), first.configurationId(),
+							new Question(question.id(), question.topic(), NOTHING_OF_A_DISK))));
 				}
 			}
 
