@@ -28,11 +28,13 @@ import io.omnipaxos.node.NodeListener;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,6 +48,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -64,7 +67,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnNamedNode
 @EnableConfigurationProperties({ OmniPaxosProperties.class, OmniPaxosListenerProperties.class,
-		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class, FormatProperties.class })
+		OmniPaxosRequestProperties.class, OmniPaxosStateProperties.class })
 public final class OmniPaxosAutoConfiguration {
 
 	/**
@@ -141,7 +144,7 @@ public final class OmniPaxosAutoConfiguration {
 	OmniPaxosNode omniPaxosNode(OmniPaxosProperties properties, OmniPaxosConfig config, NodeParts parts, Ticks ticks,
 			ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states,
 			ObjectProvider<NodeListener> listeners, OmniPaxosListenerProperties following,
-			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates, FormatProperties format,
+			OmniPaxosRequestProperties requests, OmniPaxosStateProperties ofStates,
 			ObjectProvider<DeclaredRetentions> declared, ClusterMode mode, ClusterFormation formation,
 			Environment environment) {
 		OmniPaxosNode.Builder builder = OmniPaxosNode.builder(config)
@@ -169,9 +172,18 @@ public final class OmniPaxosAutoConfiguration {
 		formation.customize(builder);
 		OmniPaxosNode node = builder.build();
 		ofStates.applyTo(node);
-		format.applyTo(node);
+		requestFormatLevel(node, properties.cluster().formatLevel());
 		new DataReport(mode, formation, parts.storage()).starting(node, properties.storage().type() == Type.MEMORY);
 		return node;
+	}
+
+	private static void requestFormatLevel(OmniPaxosNode node, @Nullable Integer level) {
+		try {
+			Optional.ofNullable(level).ifPresent(node::formatLevel);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidConfigurationPropertyValueException(FormatLevel.PROPERTY, level, ex.getMessage(), ex);
+		}
 	}
 
 	private static List<EntryType<?>> types(ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states) {

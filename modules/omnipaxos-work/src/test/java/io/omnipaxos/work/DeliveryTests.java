@@ -210,8 +210,8 @@ class DeliveryTests {
 		List<Integer> scans = IntStream.range(0, 100).boxed().toList();
 
 		for (int scan : scans) {
-			var unusedStart = work.start("repeated", Desk::scans, scans.size());
-			var unusedSend = work.send("repeated", "scan", scan, "scan-" + scan);
+			var _ = work.start("repeated", Desk::scans, scans.size());
+			var _ = work.send("repeated", "scan", scan, "scan-" + scan);
 		}
 
 		assertThat(answer(work.result("repeated", String.class))).isEqualTo(scans.toString());
@@ -237,7 +237,7 @@ class DeliveryTests {
 		answer(work.start("erased", Desk::scans, 0));
 		cluster.await("erased", State.DONE);
 
-		var unused = work.erase("erased");
+		var _ = work.erase("erased");
 
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> answer(work.result("erased", String.class)))

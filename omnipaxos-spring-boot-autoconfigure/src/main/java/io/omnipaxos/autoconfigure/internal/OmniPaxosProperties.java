@@ -130,12 +130,15 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * instead.
 	 * @param machine Machine or zone of this instance. The votes are spread over as many
 	 * as possible. By default, each instance counts as a separate machine.
+	 * @param formatLevel Format level that the cluster should have: 8 or 11. An existing
+	 * cluster keeps its level until this raises it, which ends the possibility of a
+	 * rollback. A new cluster begins at 11 by default.
 	 */
 	public record Cluster(@DefaultValue("omnipaxos") String name, @DefaultValue("1") int configurationId,
 			@DefaultValue List<Long> nodes, @Nullable FlexibleQuorum flexibleQuorum,
 			@DefaultValue Map<String, Integer> begunIn, @DefaultValue("false") boolean join, @Nullable String discovery,
 			@Nullable Integer founders, @DefaultValue("3") int voters, @DefaultValue("10s") Duration replaceAfter,
-			@Nullable String machine) {
+			@Nullable String machine, @Nullable Integer formatLevel) {
 
 		public Cluster {
 			// An empty element between or after commas is bound as null.

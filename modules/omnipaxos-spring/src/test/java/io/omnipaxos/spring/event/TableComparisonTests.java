@@ -246,7 +246,7 @@ class TableComparisonTests {
 				.execute("CREATE TABLE note (item VARCHAR(20) REFERENCES stock); INSERT INTO note VALUES ('book')");
 			ComparedProjection stock = cluster.tables(3).projections().get(0);
 
-			var unused = stock.rebuild();
+			var _ = stock.rebuild();
 			await().until(() -> cluster.health(3).startsWith("rebuild-failed"));
 
 			assertThat(stock.hasDamagedIndex()).isFalse();

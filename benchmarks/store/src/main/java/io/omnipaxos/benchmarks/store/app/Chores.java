@@ -59,7 +59,7 @@ record Chores(ReplicatedLog<KeyValue> map, ReplicatedLog<Row> rows, Projections 
 		while (System.nanoTime() - end < 0) {
 			idle.acquire();
 			long began = System.nanoTime();
-			var unused = this.map.append(new KeyValue(new Keys(keys).any(), 42)).whenComplete((at, failure) -> {
+			var _ = this.map.append(new KeyValue(new Keys(keys).any(), 42)).whenComplete((at, failure) -> {
 				if (failure == null) {
 					nanos.recordValue(System.nanoTime() - began);
 				}

@@ -33,7 +33,7 @@ public final class Exchanges {
 			// Java reports in this way that a thread can't be started.
 			return CompletableFuture.failedFuture(ex);
 		}
-		var unused = answer.whenComplete((response, failure) -> {
+		var _ = answer.whenComplete((response, failure) -> {
 			if (answer.isCancelled()) {
 				thread.interrupt();
 			}

@@ -92,7 +92,7 @@ public final class PeerReleases implements Release.Source {
 			if (asked == null || nanos - asked >= (calm ? CALM_PERIOD : this.period).toNanos()) {
 				this.askedNanos.put(peer, nanos);
 				// A question without an answer is repeated.
-				var unused = this.exchange.ask(peer, TOPIC, ownReport(), CALM_PERIOD)
+				var _ = this.exchange.ask(peer, TOPIC, ownReport(), CALM_PERIOD)
 					.thenAccept((answer) -> this.reports.put(peer, Report.of(answer)));
 			}
 		}

@@ -61,7 +61,7 @@ final class PeerRooms {
 		tellRoom();
 		for (NodeId peer : present) {
 			// A question without an answer is repeated.
-			var unused = this.exchange.ask(peer, TOPIC, new byte[0], PATIENCE).thenAccept((answer) -> {
+			var _ = this.exchange.ask(peer, TOPIC, new byte[0], PATIENCE).thenAccept((answer) -> {
 				RoomReport report = RoomReport.of(new String(answer, StandardCharsets.UTF_8));
 				this.reports.put(peer, new Told(report, System.nanoTime()));
 				tellRoom();

@@ -246,7 +246,7 @@ final class ForgetfulLife {
 		String text = "write " + ++this.writes;
 		at.work((node) -> {
 			// A write that fails or never ends is not confirmed.
-			var unused = node.log(log).append(text).thenAccept((where) -> note(new Write(log, where.index(), text)));
+			var _ = node.log(log).append(text).thenAccept((where) -> note(new Write(log, where.index(), text)));
 		});
 		return text;
 	}

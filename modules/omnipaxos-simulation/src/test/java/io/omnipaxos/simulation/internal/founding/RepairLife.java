@@ -228,7 +228,7 @@ final class RepairLife {
 	private void write(RepairingNode at, EntryType<String> log, String text) {
 		at.work((node) -> {
 			// A write that fails or never ends is not confirmed.
-			var unused = node.log(log)
+			var _ = node.log(log)
 				.append(text)
 				.thenAccept((where) -> expect(this.confirmed.put(new Place(log, where.index()), text) == null,
 						ForgetfulLife.LOSS));

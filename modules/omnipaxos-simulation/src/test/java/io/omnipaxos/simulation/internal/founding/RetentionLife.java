@@ -99,7 +99,7 @@ final class RetentionLife {
 			String text = "event " + ++this.writes;
 			this.platform.anyOf(this.nodes).work((node) -> {
 				// A write that fails or never ends is not confirmed.
-				var unused = node.log(FixedNode.EVENTS).append(text).thenAccept((where) -> {
+				var _ = node.log(FixedNode.EVENTS).append(text).thenAccept((where) -> {
 					if (where.isIndexKnown()) {
 						this.confirmed.put(where.index(), text);
 					}
@@ -111,7 +111,7 @@ final class RetentionLife {
 
 	private void watch(FixedNode at) {
 		at.work((node) -> {
-			var unused = node.log(FixedNode.EVENTS)
+			var _ = node.log(FixedNode.EVENTS)
 				.watch(this.position, this::receive)
 				.ended()
 				.whenComplete((closed, failure) -> this.platform.fail("The watch has ended: " + failure));
