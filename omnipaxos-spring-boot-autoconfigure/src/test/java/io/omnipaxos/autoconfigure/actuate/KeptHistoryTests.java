@@ -104,7 +104,7 @@ class KeptHistoryTests {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.sources(beans)
 			.initializers((context) -> context.getBeanFactory()
-				.registerSingleton("runner", (ApplicationRunner) (unused) -> runner.accept(logOf(context))))
+				.registerSingleton("runner", (ApplicationRunner) (_) -> runner.accept(logOf(context))))
 			.run("--omnipaxos.server.pid=1", "--omnipaxos.cluster.nodes=1", "--omnipaxos.storage.type=file",
 					"--omnipaxos.storage.file.path=" + this.directory, "--omnipaxos.election-timeout=200ms",
 					"--omnipaxos.retain.words=50");

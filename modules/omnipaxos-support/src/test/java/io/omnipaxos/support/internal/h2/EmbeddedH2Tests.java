@@ -46,7 +46,7 @@ class EmbeddedH2Tests {
 	@ValueSource(strings = { "1.4.200 (2019-10-14)", "2.4.240 (2025-09-22)", "2.5.250" })
 	void anEarlierVersionIsRefused(String version) {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> EmbeddedH2.checkVersion(version))
-			.withMessageContaining("needs H2 2.5.252 or later, but this is H2 " + version.split(" ")[0] + ",");
+			.withMessageContaining("needs H2 2.5.252 or later, but this is H2 " + version.split(" ", 2)[0] + ",");
 	}
 
 	@ParameterizedTest
