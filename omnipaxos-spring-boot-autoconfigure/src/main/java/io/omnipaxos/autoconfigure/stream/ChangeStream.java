@@ -18,7 +18,8 @@ import org.springframework.util.Assert;
  * Each entry is an event named {@code change}, whose ID is its position. A client resumes
  * on any node with the header {@code Last-Event-ID}, without a gap or a repetition. For
  * compacted entries, it gets an event {@code snapshot} or {@code gap}. A {@code String}
- * is sent as it is, and other values as JSON, with the application's mapper.
+ * is sent as it is, and other values as JSON, with the application's mapper and the
+ * {@code @JsonView} of the controller's method.
  * <p>
  * The answer is 400 for a text that is no position, 410 for a position of another
  * history, and 503 if the node has too many clients. A stream ends when its node stops or
@@ -106,6 +107,10 @@ public final class ChangeStream<T> {
 	 */
 	public ChangeStream<T> fromNow() {
 		return "".equals(this.start) ? new ChangeStream<>(this.view, null) : this;
+	}
+
+	ChangeStream<T> inJsonView(Class<?> jsonView) {
+		return new ChangeStream<>(this.view.inJsonView(jsonView), this.start);
 	}
 
 	View view() {

@@ -2,16 +2,19 @@ package io.omnipaxos.autoconfigure.stream;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.function.BiFunction;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.Assert;
 
 /**
  * Writes server-sent events.
  *
- * @param json writes a value with the mapper of the application
+ * @param json writes a value with the mapper of the application, in a view of Jackson if
+ * there is one
  */
-record EventFormat(Function<Object, byte[]> json) {
+record EventFormat(BiFunction<Object, @Nullable Class<?>, byte[]> json) {
 
 	static final byte[] NOTHING = new byte[0];
 
@@ -21,8 +24,8 @@ record EventFormat(Function<Object, byte[]> json) {
 	private static final byte[] DATA = bytes("\ndata: ");
 
 	/** Each line of the value gets the prefix, so that no value can forge a field. */
-	byte[] event(String name, Object value, String position) {
-		byte[] data = (value instanceof String text) ? bytes(text) : this.json.apply(value);
+	byte[] event(String name, Object value, @Nullable Class<?> jsonView, String position) {
+		byte[] data = (value instanceof String text) ? bytes(text) : this.json.apply(value, jsonView);
 		ByteArrayOutputStream event = new ByteArrayOutputStream(data.length + 128);
 		event.writeBytes(bytes("event:" + name));
 		int begin = 0;
@@ -37,6 +40,21 @@ record EventFormat(Function<Object, byte[]> json) {
 		}
 		event.writeBytes(bytes("\nid:" + position + "\n\n"));
 		return event.toByteArray();
+	}
+
+	/**
+	 * Returns the hints that make Spring write a value in a view.
+	 * @param key key of that hint
+	 * @param understood whether the writer knows that key. Otherwise, it would show what
+	 * the view hides
+	 */
+	static Map<String, Object> hints(@Nullable Class<?> jsonView, String key, boolean understood) {
+		if (jsonView == null) {
+			return Map.of();
+		}
+		Assert.state(understood,
+				"A ChangeStream only applies @JsonView with Jackson 3. Hide the fields with map() instead");
+		return Map.of(key, jsonView);
 	}
 
 	static byte[] gap(long index, String position) {

@@ -1,11 +1,11 @@
 package io.omnipaxos.autoconfigure.stream;
 
-import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
+import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -17,6 +17,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.codec.EncoderHttpMessageWriter;
+import org.springframework.http.codec.JacksonCodecSupport;
 import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.reactive.HandlerResult;
@@ -28,11 +29,11 @@ record ReactiveStreams(StreamHub hub) implements HandlerResultHandler, Ordered {
 
 	/** Returns the format that writes with the codecs of the controllers. */
 	static EventFormat format(Supplier<ServerCodecConfigurer> codecs) {
-		return new EventFormat((value) -> write(value, codecs.get()));
+		return new EventFormat((value, view) -> write(value, view, codecs.get()));
 	}
 
 	@SuppressWarnings("unchecked")
-	private static byte[] write(Object value, ServerCodecConfigurer codecs) {
+	private static byte[] write(Object value, @Nullable Class<?> view, ServerCodecConfigurer codecs) {
 		ResolvableType type = ResolvableType.forClass(value.getClass());
 		Encoder<Object> json = (Encoder<Object>) codecs.getWriters()
 			.stream()
@@ -43,7 +44,8 @@ record ReactiveStreams(StreamHub hub) implements HandlerResultHandler, Ordered {
 			.findFirst()
 			.orElseThrow(() -> new IllegalStateException("No encoder writes JSON for " + value.getClass()));
 		DataBuffer buffer = json.encodeValue(value, DefaultDataBufferFactory.sharedInstance, type,
-				MediaType.APPLICATION_JSON, Map.of());
+				MediaType.APPLICATION_JSON,
+				EventFormat.hints(view, JacksonCodecSupport.JSON_VIEW_HINT, json instanceof JacksonCodecSupport));
 		byte[] bytes = new byte[buffer.readableByteCount()];
 		buffer.read(bytes);
 		return bytes;
@@ -78,17 +80,17 @@ record ReactiveStreams(StreamHub hub) implements HandlerResultHandler, Ordered {
 		Object returned = result.getReturnValue();
 		ReactiveAdapter adapter = adapterOf(returned);
 		Mono<Object> value = (adapter != null) ? Mono.from(adapter.toPublisher(returned)) : Mono.justOrEmpty(returned);
-		return value.flatMap((one) -> answer(exchange, one));
+		return value.flatMap((one) -> answer(exchange, one, result.getReturnTypeSource()));
 	}
 
-	private Mono<Void> answer(ServerWebExchange exchange, Object value) {
+	private Mono<Void> answer(ServerWebExchange exchange, Object value, MethodParameter returned) {
 		ServerHttpResponse response = exchange.getResponse();
 		if (value instanceof ResponseEntity<?> entity && !entity.hasBody()) {
 			response.setStatusCode(entity.getStatusCode());
 			response.getHeaders().putAll(entity.getHeaders());
 			return Mono.empty();
 		}
-		Answer answer = Answer.of(value);
+		Answer answer = Answer.of(value, returned);
 		response.setStatusCode(answer.status());
 		response.getHeaders().putAll(answer.headers());
 		if (HttpMethod.HEAD.equals(exchange.getRequest().getMethod())) {

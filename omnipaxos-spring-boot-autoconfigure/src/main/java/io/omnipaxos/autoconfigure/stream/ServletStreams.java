@@ -3,9 +3,11 @@ package io.omnipaxos.autoconfigure.stream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import com.fasterxml.jackson.annotation.JsonView;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.ServletResponseWrapper;
 import jakarta.servlet.http.HttpServletRequest;
@@ -19,7 +21,9 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpOutputMessage;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.http.converter.AbstractJacksonHttpMessageConverter;
 import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.SmartHttpMessageConverter;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.filter.ShallowEtagHeaderFilter;
 import org.springframework.web.method.support.AsyncHandlerMethodReturnValueHandler;
@@ -37,19 +41,26 @@ record ServletStreams(StreamHub hub) implements WebMvcConfigurer, AsyncHandlerMe
 
 	/** Returns the format that writes with the converters of the controllers. */
 	static EventFormat format(Supplier<List<HttpMessageConverter<?>>> converters) {
-		return new EventFormat((value) -> write(value, converters.get()));
+		return new EventFormat((value, view) -> write(value, view, converters.get()));
 	}
 
 	@SuppressWarnings("unchecked")
-	private static byte[] write(Object value, List<HttpMessageConverter<?>> converters) {
+	private static byte[] write(Object value, @Nullable Class<?> view, List<HttpMessageConverter<?>> converters) {
 		HttpMessageConverter<Object> json = (HttpMessageConverter<Object>) converters.stream()
 			.filter((converter) -> converter.getSupportedMediaTypes().contains(MediaType.APPLICATION_JSON)
 					&& converter.canWrite(value.getClass(), MediaType.APPLICATION_JSON))
 			.findFirst()
 			.orElseThrow(() -> new IllegalStateException("No converter writes JSON for " + value.getClass()));
 		Body body = new Body(new HttpHeaders(), new ByteArrayOutputStream());
+		Map<String, Object> hints = EventFormat.hints(view, JsonView.class.getName(),
+				json instanceof AbstractJacksonHttpMessageConverter);
 		try {
-			json.write(value, MediaType.APPLICATION_JSON, body);
+			if (json instanceof SmartHttpMessageConverter<Object> smart) {
+				smart.write(value, ResolvableType.forInstance(value), MediaType.APPLICATION_JSON, body, hints);
+			}
+			else {
+				json.write(value, MediaType.APPLICATION_JSON, body);
+			}
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException("A value can't be written as JSON", ex);
@@ -82,7 +93,7 @@ record ServletStreams(StreamHub hub) implements WebMvcConfigurer, AsyncHandlerMe
 		if (value == null) {
 			return;
 		}
-		Answer answer = Answer.of(value);
+		Answer answer = Answer.of(value, type);
 		HttpServletRequest request = Objects.requireNonNull(web.getNativeRequest(HttpServletRequest.class));
 		HttpServletResponse response = unwrapped(Objects.requireNonNull(web.getNativeResponse(ServletResponse.class)));
 		response.setStatus(answer.status().value());

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotSteps what happens to a snapshot
  * @param showsSnapshot whether those were completed after the last step for values.
  * Otherwise, a snapshot would show what that step hides
+ * @param jsonView view of Jackson in which the values are written, or {@code null}
  */
-record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boolean showsSnapshot) {
+record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boolean showsSnapshot,
+		@Nullable Class<?> jsonView) {
 
 	View(ChangeSource source) {
-		this(source, List.of(), List.of(), true);
+		this(source, List.of(), List.of(), true, null);
 	}
 
 	@SuppressWarnings("unchecked")
@@ -33,11 +35,16 @@ record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boo
 	}
 
 	View mapSnapshot(Class<?> type, Function<?, ?> function) {
-		return new View(this.source, this.steps, with(this.snapshotSteps, Mapping.of(type, function)), true);
+		return new View(this.source, this.steps, with(this.snapshotSteps, Mapping.of(type, function)), true,
+				this.jsonView);
+	}
+
+	View inJsonView(Class<?> type) {
+		return new View(this.source, this.steps, this.snapshotSteps, this.showsSnapshot, type);
 	}
 
 	private View then(Step step) {
-		return new View(this.source, with(this.steps, step), this.snapshotSteps, false);
+		return new View(this.source, with(this.steps, step), this.snapshotSteps, false, this.jsonView);
 	}
 
 	private static List<Step> with(List<Step> steps, Step last) {
@@ -49,11 +56,11 @@ record View(ChangeSource source, List<Step> steps, List<Step> snapshotSteps, boo
 		return switch (entry) {
 			case LogEntry.Decided<Object> decided -> {
 				Object value = shown(decided.value(), this.steps);
-				yield (value != null) ? format.event("change", value, position) : EventFormat.NOTHING;
+				yield (value != null) ? format.event("change", value, this.jsonView, position) : EventFormat.NOTHING;
 			}
 			case LogEntry.Snapshotted<Object> snapshotted -> {
 				Object shown = this.showsSnapshot ? shown(snapshotted.snapshot(), this.snapshotSteps) : null;
-				yield (shown != null) ? format.event("snapshot", shown, position)
+				yield (shown != null) ? format.event("snapshot", shown, this.jsonView, position)
 						: EventFormat.gap(snapshotted.index(), position);
 			}
 			case LogEntry.Trimmed<Object> trimmed -> EventFormat.gap(trimmed.index(), position);

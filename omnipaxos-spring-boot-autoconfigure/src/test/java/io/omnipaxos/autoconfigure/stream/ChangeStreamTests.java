@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonView;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
@@ -99,6 +100,18 @@ class ChangeStreamTests {
 		assertThat(get("/all").until("\r\n")).containsPattern("^HTTP/1.. (302|401)");
 		assertThat(get("/all", ANN, "Last-Event-ID: 17").untilEnd()).contains(" 400", "text/plain", "is no position");
 		assertThat(get("/all", ANN, "Last-Event-ID: p9-2-1-1-1").untilEnd()).contains(" 410", "does not have");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void theJsonViewOfAMethodHidesFieldsAlsoWhileAnotherClientSeesThem(Server server) throws IOException {
+		start(server);
+		this.log.append(new Note("ann", "hidden")).join();
+		assertThat(get("/all", ANN).until("\nid:p1")).contains("hidden");
+
+		for (String path : List.of("/owners", "/owners/later")) {
+			assertThat(get(path, ANN).until("\nid:p1")).contains("data: {\"owner\":\"ann\"}").doesNotContain("hidden");
+		}
 	}
 
 	@ParameterizedTest
@@ -284,6 +297,18 @@ class ChangeStreamTests {
 		@GetMapping("/own")
 		ResponseEntity<ChangeStream<Note>> own(Principal user) {
 			return ResponseEntity.ok().header("X-Owner", user.getName()).body(Notes.of(user.getName(), this.log));
+		}
+
+		@JsonView(Notes.Owners.class)
+		@GetMapping("/owners")
+		ChangeStream<Note> owners() {
+			return all();
+		}
+
+		@JsonView(Notes.Owners.class)
+		@GetMapping("/owners/later")
+		Mono<ResponseEntity<ChangeStream<Note>>> ownersLater() {
+			return later().map(ResponseEntity::ok);
 		}
 
 		@GetMapping("/later")

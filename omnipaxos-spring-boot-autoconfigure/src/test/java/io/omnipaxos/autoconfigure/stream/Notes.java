@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+import com.fasterxml.jackson.annotation.JsonView;
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.ReplicatedLog;
 import io.omnipaxos.node.Snapshotter;
@@ -47,7 +48,12 @@ record Notes(Map<String, String> texts) {
 		log.snapshot(true).join();
 	}
 
-	record Note(String owner, String latestText) {
+	record Note(@JsonView(Owners.class) String owner, @JsonView(Note.class) String latestText) {
+	}
+
+	/** The view of a note without its text. */
+	interface Owners {
+
 	}
 
 }

@@ -44,7 +44,8 @@ class StreamHubTests {
 	private final AtomicInteger encodings = new AtomicInteger();
 
 	private final StreamHub hub = new StreamHub(
-			new ChangeStreamProperties(100, Duration.ofSeconds(1), Duration.ofMinutes(10)), new EventFormat((value) -> {
+			new ChangeStreamProperties(100, Duration.ofSeconds(1), Duration.ofMinutes(10)),
+			new EventFormat((value, view) -> {
 				this.encodings.incrementAndGet();
 				return JsonMapper.shared().writeValueAsBytes(value);
 			}), CACHE_SIZE);
