@@ -13,8 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -106,6 +110,27 @@ public final class Disk {
 			if (!isDirectory(path) || mayBeOwnWork(parent, path)) {
 				createDirectory(path);
 			}
+		}
+	}
+
+	/**
+	 * Takes the permissions of other users from a file or directory that gets its first
+	 * logs. Those of the group stay, which Kubernetes uses for volumes.
+	 */
+	public static void excludeOthers(Path path) {
+		if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+			return;
+		}
+		try {
+			Set<PosixFilePermission> permissions = new HashSet<>(Files.getPosixFilePermissions(path));
+			if (permissions.removeAll(PosixFilePermissions.fromString("------rwx"))) {
+				Files.setPosixFilePermissions(path, permissions);
+			}
+		}
+		catch (IOException ex) {
+			// A mounted volume may belong to another user, and has to work all the same.
+			logger.warn("Other users of this machine may be able to read the logs in {}, whose permissions can't be"
+					+ " changed: {}", path, ex.toString());
 		}
 	}
 

@@ -29,6 +29,7 @@ record StoredLog(LogHeader header, List<Segment> sealed, RecoveredSegment last) 
 	 */
 	static void create(LogFiles log) throws IOException {
 		Disk.createDirectory(log.directory());
+		Disk.excludeOthers(log.directory());
 		log.writer().deleteUnfinished(log.directory());
 		TreeMap<Long, Path> files = log.segments();
 		// A segment without records was created just before the process ended.

@@ -3,9 +3,11 @@ package io.omnipaxos.storage.internal.jdbc;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
 import io.omnipaxos.storage.internal.url.Passwords;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class IdentityTable {
 			String name = (place != null) ? Passwords.withoutLogin(place)
 					: connection.getMetaData().getDatabaseProductName();
 			Path file = dialect.file();
+			Optional.ofNullable(file).ifPresent(Disk::excludeOthers);
 			insert(connection,
 					(file != null) ? NodeIdentity.begin(cluster, node, name, DatabaseFile.beside(file, cluster, node))
 							: NodeIdentity.begin(cluster, node, dialect.isInMemory(), name));

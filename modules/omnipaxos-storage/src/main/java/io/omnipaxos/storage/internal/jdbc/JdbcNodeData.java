@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.storage.internal.format.NodeData;
 import io.omnipaxos.storage.internal.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
@@ -64,7 +65,7 @@ public final class JdbcNodeData implements NodeData {
 			.orElse(null);
 		this.identity = NodeData.claim(found, ifNew);
 		if (found == null) {
-			forgetFormer(this.database.dialect().file());
+			Optional.ofNullable(this.database.dialect().file()).ifPresent(JdbcNodeData::prepare);
 			replace(null, this.identity);
 		}
 		this.factory = new JdbcStorages(dataSource, this.identity.cluster(), this.identity.node());
@@ -72,11 +73,10 @@ public final class JdbcNodeData implements NodeData {
 	}
 
 	/** The same data may have been at the same path before. */
-	private static void forgetFormer(@Nullable Path file) {
+	private static void prepare(Path file) {
+		Disk.excludeOthers(file);
 		try {
-			if (file != null) {
-				DatabaseFile.forget(file);
-			}
+			DatabaseFile.forget(file);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 import io.omnipaxos.core.storage.StorageDamagedException;
 import io.omnipaxos.core.storage.StorageException;
+import io.omnipaxos.storage.internal.disk.Disk;
 import io.omnipaxos.storage.internal.format.DirectoryProblem;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -146,6 +147,10 @@ final class RocksDbDatabase implements AutoCloseable {
 			.setCompressionType(CompressionType.NO_COMPRESSION);
 		try {
 			Files.createDirectories(directory);
+			// A directory with other content is not ours to change.
+			if (Disk.list(directory).stream().allMatch((file) -> file.endsWith("lost+found"))) {
+				Disk.excludeOthers(directory);
+			}
 			return open(options, failStop, familyOptions, directory);
 		}
 		catch (IOException | RocksDBException ex) {
