@@ -196,7 +196,7 @@ public final class JdbcSharedStorage implements SharedStorage {
 	}
 
 	private static SharedLog log(ResultSet row) throws SQLException {
-		int level = SharedFormat.levelOf(row.getInt(3));
+		int level = SharedFormat.levelOf(row.getString(1), row.getInt(3));
 		byte[] header = row.getBytes(5);
 		return new SharedLog(row.getString(1), row.getLong(2),
 				(header != null) ? SharedFormat.snapshot(row.getLong(2), row.getLong(4), header) : null,

@@ -39,10 +39,15 @@ final class SharedFormat {
 
 	/**
 	 * Returns the format level of a log with a {@code format_version}.
-	 * @throws StorageException if this release can't read it
+	 * @throws StorageException if this release does not know that version
 	 */
-	static int levelOf(int version) {
-		return (version == FIRST_VERSION) ? FormatLevels.FIRST : FormatLevels.readable(version);
+	static int levelOf(String log, int version) {
+		if (version != FIRST_VERSION && version != FormatLevels.NEWEST) {
+			throw new StorageException(("Log %s is stored in format %s, and this version of the library reads the"
+					+ " formats %s and %s: start the version that wrote it")
+				.formatted(log, version, FIRST_VERSION, FormatLevels.NEWEST), null);
+		}
+		return (version == FIRST_VERSION) ? FormatLevels.FIRST : version;
 	}
 
 	static byte[] header(SharedSnapshot snapshot) {
