@@ -31,6 +31,7 @@ import io.omnipaxos.node.Transport;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.state.Replicated;
 import io.omnipaxos.node.state.StateType;
+import io.omnipaxos.support.internal.format.FormatLevels;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.Pools;
 
@@ -182,7 +183,9 @@ public final class OmniPaxosAutoConfiguration {
 			Optional.ofNullable(level).ifPresent(node::formatLevel);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidConfigurationPropertyValueException(FormatLevel.PROPERTY, level, ex.getMessage(), ex);
+			throw new InvalidConfigurationPropertyValueException(FormatLevel.PROPERTY, level,
+					"must be %s or %s in this release of OmniPaxos".formatted(FormatLevels.FIRST, FormatLevels.NEWEST),
+					ex);
 		}
 	}
 

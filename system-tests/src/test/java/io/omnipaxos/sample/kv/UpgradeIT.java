@@ -75,7 +75,7 @@ class UpgradeIT {
 			node.become(UnpackedSample.previous());
 			node.start();
 			assertThat(node.awaitExit()).isNotZero();
-			assertThat(node.output()).contains("(format level 11)");
+			assertThat(node.output()).containsAnyOf("format level 11: start a later release", "is in format 2");
 		}
 	}
 

@@ -90,7 +90,6 @@ public interface StorageFactory extends AutoCloseable {
 	 * Stores the cluster's format level, as durably as the logs. By default, it is kept
 	 * with the {@linkplain #peersIn identities of the peers}, in configuration 0. Called
 	 * by one thread at a time, while others use the storages of the logs.
-	 * @param level a higher level than the stored one
 	 * @throws StorageException if it can't be stored
 	 */
 	default void storeFormatLevel(int level) {

@@ -29,6 +29,9 @@ public final class FormatLevel {
 
 	private volatile OptionalInt stored = OptionalInt.empty();
 
+	/** The stored level, or 0 while that is unknown or only expected. */
+	private volatile int certain;
+
 	/** Returns that of a log's node. The level of a log without a node is unknown. */
 	public static FormatLevel of(ReplicatedLog<?> log) {
 		return (log instanceof Source source) ? source.formatLevel() : new FormatLevel();
@@ -76,14 +79,21 @@ public final class FormatLevel {
 		return (wanted <= lowestRelease) ? Math.max(wanted, found) : found;
 	}
 
-	/** Returns the level of the cluster, which is empty until this node has learnt it. */
+	/**
+	 * Returns the level for operators, which may only be {@linkplain #expect expected}.
+	 * It is empty until this node has learnt one.
+	 */
 	public OptionalInt stored() {
 		return this.stored;
 	}
 
 	/** Returns whether the cluster is known to have a level. Once it is, it stays so. */
 	public boolean allows(int level) {
-		return this.stored.orElse(FormatLevels.FIRST) >= level;
+		return Math.max(this.certain, FormatLevels.FIRST) >= level;
+	}
+
+	int certain() {
+		return this.certain;
 	}
 
 	/** Returns whether the previous release is known to read the cluster's level. */
@@ -93,10 +103,16 @@ public final class FormatLevel {
 
 	/** Records a level that this node's storage has. */
 	public synchronized void update(int level) {
-		if (this.stored.isEmpty() || level > this.stored.getAsInt()) {
+		if (level > this.certain) {
 			this.stored = OptionalInt.of(level);
+			this.certain = level;
 			logger.info("{}", describe());
 		}
+	}
+
+	/** Records the level of a cluster that seems to be new. It allows nothing yet. */
+	void expect(int level) {
+		this.stored = OptionalInt.of(level);
 	}
 
 	/**
@@ -104,7 +120,7 @@ public final class FormatLevel {
 	 * @param node the other node, as the subject of a sentence
 	 */
 	public @Nullable String objectionTo(String node, long release) {
-		int level = this.stored.orElse(FormatLevels.FIRST);
+		int level = this.certain;
 		return (release < level)
 				? "%s runs a release of OmniPaxos that can't read the cluster's format level %s".formatted(node, level)
 				: null;

@@ -1,6 +1,8 @@
 package io.omnipaxos.node.internal.release;
 
-import java.util.OptionalInt;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageException;
@@ -11,14 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the format level in a node's own storage. The node takes the highest level of its
- * peers, and stores it before it uses it or passes it on. If all voters have started
- * empty, and none has learnt a level, the cluster is new. For one thread at a time.
+ * Keeps the format level in a node's own storage. The node takes the highest level of the
+ * peers in its cluster, and stores it before it uses it or passes it on. For one thread
+ * at a time.
  * <p>
- * The level is no entry of a log, because that would take an index among the
- * application's entries.
+ * If all voters have started empty, the cluster seems to be new. But the settings only
+ * name the first voters, and a node that has lost its disk may not know the present ones
+ * yet. So the level of a new cluster is only expected until a log has its first entry.
  */
 public final class LevelKeeper {
+
+	/** Nodes without a vote are unknown until they have connected. */
+	private static final Duration WAIT_FOR_LEARNERS = Duration.ofSeconds(5);
 
 	private static final Logger logger = LoggerFactory.getLogger(LevelKeeper.class);
 
@@ -28,54 +34,104 @@ public final class LevelKeeper {
 
 	private final PeerReleases peers;
 
+	private final Supplier<List<Long>> logs;
+
+	private final boolean fixedVoters;
+
 	private final Repetitions repetitions = new Repetitions();
 
+	private int stored;
+
+	private long startNanos;
+
 	/**
-	 * Reads the stored level. Has to be called before the node answers its peers.
-	 * @param empty whether the node has never taken part in a cluster
+	 * Creates the keeper of a node.
+	 * @param logs returns the identities of its logs that have entries
+	 * @param fixedVoters whether the voters in its settings can never have changed
 	 */
-	public LevelKeeper(FormatLevel level, StorageFactory storage, PeerReleases peers, boolean empty) {
+	public LevelKeeper(FormatLevel level, StorageFactory storage, PeerReleases peers, Supplier<List<Long>> logs,
+			boolean fixedVoters) {
 		this.level = level;
 		this.storage = storage;
 		this.peers = peers;
-		int stored = FormatLevels.readable(storage.formatLevel().orElse(FormatLevels.FIRST));
-		if (!empty || stored > FormatLevels.FIRST) {
-			level.update(stored);
+		this.logs = logs;
+		this.fixedVoters = fixedVoters;
+	}
+
+	/** Reads the stored level. Has to be called before the node answers its peers. */
+	public void start(Past past, long nanos) {
+		this.startNanos = nanos;
+		this.stored = FormatLevels.readable(this.storage.formatLevel().orElse(FormatLevels.FIRST));
+		if (past == Past.ENTRIES || (past == Past.PROMISES && this.stored == FormatLevels.FIRST)) {
+			this.level.update(this.stored);
 		}
+		else if (this.stored > FormatLevels.FIRST) {
+			this.level.expect(this.stored);
+		}
+		this.peers.report(this::report);
+		tick(nanos);
+	}
+
+	private LevelReport report() {
+		return new LevelReport(this.level.certain(), this.logs.get());
 	}
 
 	/** Stores the level if it has become known, or has risen. */
-	public void tick() {
-		if (!this.level.allows(FormatLevels.NEWEST)) {
-			due().ifPresent(this::reach);
-		}
-	}
-
-	private OptionalInt due() {
-		int found = Math.max(this.level.stored().orElse(0), this.peers.highestLevel());
-		if (!this.peers.knowsAllVoters()) {
-			return (found > 0) ? OptionalInt.of(found) : OptionalInt.empty();
-		}
-		return OptionalInt
-			.of((found > 0) ? this.level.next(found, this.peers.lowestRelease()) : this.level.ofNewCluster());
-	}
-
-	private void reach(int due) {
-		if (due <= this.level.stored().orElse(0)) {
+	public void tick(long nanos) {
+		if (this.level.allows(FormatLevels.NEWEST)) {
 			return;
 		}
-		try {
-			if (due > FormatLevels.FIRST) {
-				this.storage.storeFormatLevel(due);
-			}
+		// In this order, the levels include those of all peers that the others count.
+		LevelReport own = report();
+		int lowestRelease = this.peers.lowestReleaseOfAll();
+		int found = Math.max(own.level(), this.peers.highestLevel(own));
+		if (found > 0) {
+			boolean mayRise = nanos - this.startNanos >= WAIT_FOR_LEARNERS.toNanos();
+			reach(mayRise ? this.level.next(found, lowestRelease) : found, own.level() > 0 || !own.logs().isEmpty());
+		}
+		else if (lowestRelease >= Release.CURRENT) {
+			reach(this.level.stored().orElse(this.level.ofNewCluster()), !own.logs().isEmpty());
+		}
+	}
+
+	/**
+	 * Stores a level, and lets the node know it.
+	 * @param proven whether it is known to be that of this node's cluster
+	 */
+	private void reach(int due, boolean proven) {
+		if (due == this.level.certain() || !store(due)) {
+			return;
+		}
+		if (proven || this.fixedVoters || due == FormatLevels.FIRST) {
 			this.level.update(due);
-			this.peers.tellAll();
+			this.peers.askAll();
+		}
+		else {
+			this.level.expect(due);
+		}
+	}
+
+	private boolean store(int due) {
+		try {
+			if (due != this.stored) {
+				this.storage.storeFormatLevel(due);
+				this.stored = due;
+			}
+			return true;
 		}
 		catch (StorageException ex) {
 			if (this.repetitions.isDue(NodeId.NONE, "store")) {
 				logger.warn("This node can't store the format level {}, and tries again", due, ex);
 			}
+			return false;
 		}
+	}
+
+	/** What a storage has at the start of its node. */
+	public enum Past {
+
+		NOTHING, PROMISES, ENTRIES
+
 	}
 
 }

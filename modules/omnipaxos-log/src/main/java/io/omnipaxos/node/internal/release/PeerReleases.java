@@ -37,28 +37,26 @@ public final class PeerReleases implements Release.Source {
 
 	private final Supplier<Map<NodeId, PeerConnection>> connections;
 
-	private final FormatLevel level;
-
 	private final Duration period;
 
 	private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
 
 	private final Map<NodeId, Long> askedNanos = new ConcurrentHashMap<>();
 
+	private volatile Supplier<LevelReport> level = () -> LevelReport.NONE;
+
 	/**
 	 * Answers the other nodes from now on.
 	 * @param exchange asks the other nodes
 	 * @param peers returns the nodes that this one talks to
 	 * @param connections returns the connections to them
-	 * @param level format level of this node
 	 * @param period time between two questions to a node, if that is short enough
 	 */
 	public PeerReleases(PeerExchange exchange, Supplier<Peers> peers, Supplier<Map<NodeId, PeerConnection>> connections,
-			FormatLevel level, Duration period) {
+			Duration period) {
 		this.exchange = exchange;
 		this.peers = peers;
 		this.connections = connections;
-		this.level = level;
 		this.period = (period.compareTo(LONGEST_SILENCE) < 0) ? period : LONGEST_SILENCE;
 		exchange.answer(TOPIC, (from, question) -> {
 			this.reports.put(from, Report.of(question));
@@ -71,8 +69,13 @@ public final class PeerReleases implements Release.Source {
 		this.askedNanos.remove(peer);
 	}
 
+	/** Sets what this node tells its peers about the format level. */
+	void report(Supplier<LevelReport> own) {
+		this.level = own;
+	}
+
 	/** Asks all peers at the next tick, so that they learn this node's level. */
-	void tellAll() {
+	void askAll() {
 		this.askedNanos.clear();
 	}
 
@@ -86,8 +89,7 @@ public final class PeerReleases implements Release.Source {
 		this.askedNanos.keySet().retainAll(present);
 		for (NodeId peer : present) {
 			Report last = this.reports.get(peer);
-			boolean calm = last != null && last.lowest() >= Release.CURRENT && last.level() == ownLevel()
-					&& !idle.contains(peer);
+			boolean calm = last != null && last.lowest() >= Release.CURRENT && !idle.contains(peer);
 			Long asked = this.askedNanos.get(peer);
 			if (asked == null || nanos - asked >= (calm ? CALM_PERIOD : this.period).toNanos()) {
 				this.askedNanos.put(peer, nanos);
@@ -113,9 +115,16 @@ public final class PeerReleases implements Release.Source {
 			.reduce(lowestOfPeers(), Math::min);
 	}
 
-	/** Returns whether each other voter has reported since this node's start. */
-	boolean knowsAllVoters() {
-		return unknownVoters(this.peers.get()) == 0;
+	/** Returns the {@link #lowestRelease()}, or 0 unless all voters are up. */
+	int lowestReleaseOfAll() {
+		Peers now = this.peers.get();
+		Map<NodeId, PeerConnection> links = this.connections.get();
+		boolean connected = now.configuration()
+			.nodes()
+			.stream()
+			.map(links::get)
+			.allMatch((link) -> link == null || link.connected());
+		return (connected && unknownVoters(now) == 0) ? lowestRelease() : 0;
 	}
 
 	private long unknownVoters(Peers now) {
@@ -126,13 +135,15 @@ public final class PeerReleases implements Release.Source {
 			.count();
 	}
 
-	/** Returns the highest format level that a peer has reported, or 0. */
-	int highestLevel() {
-		return Math.min(this.reports.values().stream().mapToInt(Report::level).max().orElse(0), FormatLevels.NEWEST);
-	}
-
-	private int ownLevel() {
-		return this.level.stored().orElse(0);
+	/** Returns the highest format level of the peers in this node's cluster, or 0. */
+	int highestLevel(LevelReport own) {
+		return this.reports.values()
+			.stream()
+			.map(Report::level)
+			.filter((peer) -> !peer.isOfAnotherClusterThan(own))
+			.mapToInt((peer) -> Math.min(peer.level(), FormatLevels.NEWEST))
+			.max()
+			.orElse(0);
 	}
 
 	private int lowestOfPeers() {
@@ -140,7 +151,7 @@ public final class PeerReleases implements Release.Source {
 	}
 
 	private byte[] ownReport() {
-		return new Report(Release.CURRENT, lowestOfPeers(), ownLevel()).bytes();
+		return new Report(Release.CURRENT, lowestOfPeers(), this.level.get()).bytes();
 	}
 
 	/**
@@ -148,25 +159,21 @@ public final class PeerReleases implements Release.Source {
 	 *
 	 * @param own release of the sender
 	 * @param lowest lowest release among the sender and its peers
-	 * @param level format level of the sender, or 0 if it has started empty and has not
-	 * learnt one. The previous release leaves it out
+	 * @param level format level of the sender
 	 */
-	private record Report(int own, int lowest, int level) {
+	private record Report(int own, int lowest, LevelReport level) {
 
-		static final Report UNKNOWN = new Report(Release.PREVIOUS, Release.PREVIOUS, 0);
+		static final Report UNKNOWN = new Report(Release.PREVIOUS, Release.PREVIOUS, LevelReport.NONE);
 
 		static Report of(byte[] bytes) {
 			ByteBuffer content = ByteBuffer.wrap(bytes);
-			return new Report(content.getInt(), content.getInt(),
-					content.hasRemaining() ? content.getInt() : FormatLevels.FIRST);
+			return new Report(content.getInt(), content.getInt(), LevelReport.read(content));
 		}
 
 		byte[] bytes() {
-			return ByteBuffer.allocate(3 * Integer.BYTES)
-				.putInt(this.own)
-				.putInt(this.lowest)
-				.putInt(this.level)
-				.array();
+			ByteBuffer content = ByteBuffer.allocate(2 * Integer.BYTES + this.level.length());
+			this.level.write(content.putInt(this.own).putInt(this.lowest));
+			return content.array();
 		}
 
 	}

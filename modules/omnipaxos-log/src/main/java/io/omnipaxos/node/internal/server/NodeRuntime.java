@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
+import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.Storage;
@@ -47,6 +48,7 @@ import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.LevelKeeper;
+import io.omnipaxos.node.internal.release.LevelKeeper.Past;
 import io.omnipaxos.node.internal.release.PeerReleases;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.OccasionalThread;
@@ -160,8 +162,7 @@ public final class NodeRuntime implements TransportHandler {
 				logs.stream().findFirst().map(DefaultReplicatedLog::name).orElse("none"), transport);
 		this.arrivals = new Arrivals(this.exchange, this.vote, transport, () -> this.replicas);
 		this.releases = new PeerReleases(this.exchange, () -> Objects.requireNonNull(this.transportPeers).peers(),
-				transport::connections, this.formatLevel,
-				ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
+				transport::connections, ticks.interval().multipliedBy(config.server().resendMessageTickTimeout()));
 	}
 
 	public StateRules stateRules() {
@@ -312,23 +313,30 @@ public final class NodeRuntime implements TransportHandler {
 		}
 	}
 
-	/**
-	 * Returns the step of a tick that keeps the format level. It has run once, so the
-	 * only node of a cluster knows its level before its first write.
-	 */
+	/** Returns the step of a tick that keeps the format level. */
 	private Runnable keepFormatLevel(Collection<Replica> opened) {
 		if (sharesStorage()) {
 			return () -> {
 				// The transport finds the level in the shared storage.
 			};
 		}
-		boolean empty = opened.stream()
-			.map((replica) -> replica.view().status())
-			.allMatch((log) -> log.indexes().accepted() == 0 && log.promise().n() == 0);
 		LevelKeeper keeper = new LevelKeeper(this.formatLevel, this.storage, this.releases,
-				empty && this.storage.usedLogs().isEmpty());
-		keeper.tick();
-		return keeper::tick;
+				() -> opened.stream()
+					.filter((log) -> log.view().indexes().decided() > 0 && Lineage.isIdentity(log.view().logId()))
+					.map((log) -> log.view().logId())
+					.toList(),
+				hasFixedVoters());
+		keeper.start(pastOf(opened), System.nanoTime());
+		return () -> keeper.tick(System.nanoTime());
+	}
+
+	/** A release that has renamed its only log finds the entries under the other name. */
+	private Past pastOf(Collection<Replica> opened) {
+		if (opened.stream().anyMatch((log) -> log.view().indexes().accepted() > 0)
+				|| !this.storage.usedLogs().isEmpty()) {
+			return Past.ENTRIES;
+		}
+		return opened.stream().anyMatch((log) -> log.view().status().promise().n() > 0) ? Past.PROMISES : Past.NOTHING;
 	}
 
 	private boolean sharesStorage() {

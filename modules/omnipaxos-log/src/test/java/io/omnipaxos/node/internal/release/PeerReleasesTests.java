@@ -16,6 +16,7 @@ import io.omnipaxos.node.PeerExchange;
 import io.omnipaxos.node.PeerExchange.Answerer;
 import io.omnipaxos.node.Transport.PeerConnection;
 import io.omnipaxos.node.Transport.Peers;
+import io.omnipaxos.node.internal.release.LevelKeeper.Past;
 import org.junit.jupiter.api.Test;
 
 import static io.omnipaxos.support.internal.format.FormatLevels.FIRST;
@@ -33,7 +34,12 @@ class PeerReleasesTests {
 
 	private final Map<Long, FormatLevel> levels = new HashMap<>();
 
-	private final List<LevelKeeper> keepers = new ArrayList<>();
+	private final Map<Long, LevelKeeper> keepers = new HashMap<>();
+
+	/** The identity of the log of each node that has entries. */
+	private final Map<Long, List<Long>> logs = new HashMap<>();
+
+	private ClusterConfig voters = VOTERS;
 
 	private long nanos;
 
@@ -121,16 +127,85 @@ class PeerReleasesTests {
 		assertThat(List.of(levelOf(1), levelOf(4))).containsOnly(OptionalInt.of(NEWEST));
 	}
 
+	@Test
+	void aNewClusterOnlyWritesNewFormsAfterItsFirstEntry() {
+		FormatLevel first = startEmpty(1, 2, 3);
+		startEmpty(2, 1, 3);
+		startEmpty(3, 1, 2);
+		assertThat(levelOf(1)).hasValue(NEWEST);
+		assertThat(first.allows(NEWEST)).isFalse();
+
+		this.logs.put(1L, List.of(77L));
+		levelOf(1);
+		assertThat(first.allows(NEWEST)).isTrue();
+	}
+
+	@Test
+	void anEmptyNodeThatTakesItselfForTheOnlyVoterGetsTheLevelOfItsCluster() {
+		this.voters = ClusterConfig.of(1, 1);
+		assertThat(startEmpty(1, 2).stored()).hasValue(NEWEST);
+		this.voters = VOTERS;
+		startWithEntries(2, 1, 3);
+
+		assertThat(List.of(levelOf(1), levelOf(2))).containsOnly(OptionalInt.of(FIRST));
+	}
+
+	@Test
+	void aSecondClusterDoesNotRaiseTheLevelOfTheFirst() {
+		this.voters = ClusterConfig.of(1, 1);
+		this.logs.put(1L, List.of(88L));
+		assertThat(startEmpty(1, 2).allows(NEWEST)).isTrue();
+		this.voters = VOTERS;
+		startWithEntries(2, 1, 3);
+
+		assertThat(levelOf(2)).hasValue(FIRST);
+	}
+
+	@Test
+	void theOnlyVoterGivesOtherNodesTimeToConnect() {
+		this.voters = ClusterConfig.of(1, 1);
+		startWithEntries(1, 4).request(NEWEST);
+		this.keepers.get(1L).tick(this.nanos);
+		startOld(4);
+
+		assertThat(levelOf(1)).hasValue(FIRST);
+	}
+
+	@Test
+	void aRequestedLevelWaitsForAVoterThatHasStopped() {
+		FormatLevel first = startWithEntries(1, 2, 3);
+		startWithEntries(2, 1, 3);
+		startWithEntries(3, 1, 2);
+		levelOf(1);
+		this.running.remove(new NodeId(3));
+		first.request(NEWEST);
+
+		assertThat(levelOf(1)).hasValue(FIRST);
+	}
+
 	private FormatLevel startEmpty(long pid, long... peers) {
-		PeerReleases node = start(pid, peers);
-		this.keepers.add(new LevelKeeper(this.levels.get(pid), new MemoryStorageFactory(), node, true));
-		return this.levels.get(pid);
+		return keep(Past.NOTHING, pid, peers);
+	}
+
+	private FormatLevel startWithEntries(long pid, long... peers) {
+		this.logs.put(pid, List.of(77L));
+		return keep(Past.ENTRIES, pid, peers);
+	}
+
+	private FormatLevel keep(Past past, long pid, long... peers) {
+		FormatLevel level = new FormatLevel();
+		LevelKeeper keeper = new LevelKeeper(level, new MemoryStorageFactory(), start(pid, peers),
+				() -> this.logs.getOrDefault(pid, List.of()), false);
+		keeper.start(past, this.nanos);
+		this.keepers.put(pid, keeper);
+		this.levels.put(pid, level);
+		return level;
 	}
 
 	private OptionalInt levelOf(long pid) {
-		for (int round = 0; round < 2; round++) {
+		for (int round = 0; round < 8; round++) {
 			afterTwoSeconds(this.started.get(0));
-			this.keepers.forEach(LevelKeeper::tick);
+			this.keepers.values().forEach((keeper) -> keeper.tick(this.nanos));
 		}
 		return this.levels.get(pid).stored();
 	}
@@ -158,14 +233,14 @@ class PeerReleasesTests {
 		for (long peer : peers) {
 			addresses.put(new NodeId(peer), "");
 		}
-		this.levels.put(pid, new FormatLevel());
-		PeerReleases node = new PeerReleases(exchangeOf(pid), () -> new Peers(VOTERS, addresses, pid > 3), () -> {
+		ClusterConfig known = this.voters;
+		PeerReleases node = new PeerReleases(exchangeOf(pid), () -> new Peers(known, addresses, pid > 3), () -> {
 			Map<NodeId, PeerConnection> connections = new HashMap<>();
 			addresses.keySet()
 				.forEach((peer) -> connections.put(peer,
 						new PeerConnection(this.running.containsKey(peer), "", 0, 0, 0, 0)));
 			return connections;
-		}, this.levels.get(pid), Duration.ofSeconds(1));
+		}, Duration.ofSeconds(1));
 		this.started.add(node);
 		return node;
 	}

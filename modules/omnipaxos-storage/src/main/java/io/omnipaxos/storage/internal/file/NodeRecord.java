@@ -17,6 +17,7 @@ import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.storage.internal.format.Damage;
 import io.omnipaxos.storage.internal.format.NodeData.KnownPeer;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
+import io.omnipaxos.support.internal.format.FormatLevels;
 
 /**
  * Content of the file {@code node} in a directory: the owner, its logs, and the storages
@@ -34,6 +35,12 @@ record NodeRecord(NodeIdentity identity, Map<String, Integer> logs, Map<String, 
 	private static final long MAGIC = 0x4F4D4E4950584E44L;
 
 	private static final int FORMAT = 1;
+
+	/**
+	 * The same layout, above the first format level. Also the storage tool of an earlier
+	 * release refuses it.
+	 */
+	private static final int FORMAT_WITH_LEVEL = 2;
 
 	NodeRecord {
 		logs = Map.copyOf(logs);
@@ -79,7 +86,7 @@ record NodeRecord(NodeIdentity identity, Map<String, Integer> logs, Map<String, 
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		DataOutputStream out = new DataOutputStream(bytes);
 		out.writeLong(MAGIC);
-		out.writeInt(FORMAT);
+		out.writeInt((this.identity.formatLevel() > FormatLevels.FIRST) ? FORMAT_WITH_LEVEL : FORMAT);
 		byte[] whose = this.identity.toBytes();
 		out.writeInt(whose.length);
 		out.write(whose);
@@ -118,10 +125,12 @@ record NodeRecord(NodeIdentity identity, Map<String, Integer> logs, Map<String, 
 		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, length));
 		in.readLong();
 		int format = in.readInt();
-		if (format != FORMAT) {
-			throw new StorageException(("The file %s is in format %s, and this version of the library reads format %s: "
-					+ "start the node with the version that wrote it")
-				.formatted(file, format, FORMAT), null);
+		if (format != FORMAT && format != FORMAT_WITH_LEVEL) {
+			throw new StorageException(
+					("The file %s is in format %s, and this version of the library reads formats up to %s: "
+							+ "start the node with the version that wrote it")
+						.formatted(file, format, FORMAT_WITH_LEVEL),
+					null);
 		}
 		NodeIdentity identity = NodeIdentity.of(in.readNBytes(in.readInt()));
 		Map<String, Integer> logs = readLogs(in);

@@ -27,7 +27,7 @@ public record NodeIdentity(String cluster, NodeId node, String storageId, int fo
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeIdentity.class);
 
-	private static final Pattern NAME_WITH_LEVEL = Pattern.compile("(.*) \\(format level (\\d{1,9})\\)",
+	private static final Pattern NAME_WITH_LEVEL = Pattern.compile("(.*) \\(format level (\\d{1,9}): [^()]*\\)",
 			Pattern.DOTALL);
 
 	/** Creates an identity at the first format level. */
@@ -50,11 +50,13 @@ public record NodeIdentity(String cluster, NodeId node, String storageId, int fo
 	/**
 	 * Returns the name of the cluster, followed by any format level above the first. A
 	 * release that knows only the first level would ignore a separate field, but it
-	 * refuses a storage with another name.
+	 * refuses a storage with another name, and prints that name.
 	 */
 	public String storedName() {
 		return (this.formatLevel > FormatLevels.FIRST)
-				? "%s (format level %s)".formatted(this.cluster, this.formatLevel) : this.cluster;
+				? "%s (format level %s: start a later release, and delete nothing)".formatted(this.cluster,
+						this.formatLevel)
+				: this.cluster;
 	}
 
 	public NodeIdentity withCluster(String name) {
