@@ -440,7 +440,7 @@ class ClusterModeTests {
 	private static String describe(OmniPaxosNode node, StorageFactory storage) {
 		long id = node.config().server().pid().value();
 		return "%s %s %s".formatted((id > 1000) ? "random" : id, node.clusterName(),
-				storage.getClass().getSimpleName().replace("StorageFactory", ""));
+				storage.getClass().getSimpleName().replaceFirst("Storage(Factory|s)$", ""));
 	}
 
 }
