@@ -74,7 +74,7 @@ class IntrospectionTests {
 			objects.internal.shape.Singletons: restores a singleton as the same object
 			session.AttributeCodec: erases credentials without a dependency on Spring Security
 			simulation.internal.jvm.VirtualThreads: the JDK has no public way to schedule virtual threads
-			spring.LeaderScheduling: calls scheduled methods that are not public, as Spring does
+			spring.internal.leader.LeaderScheduling: calls scheduled methods that are not public, as Spring does
 			spring.event.TransactionCheck: finds the databases to which a projection writes
 			spring.internal.AnnotatedMethod: calls annotated methods that are not public, as Spring does
 			support.internal.h2.CrashRepair: does what H2 leaves undone after a crash

@@ -16,7 +16,6 @@ import java.util.function.LongSupplier;
 
 import io.omnipaxos.core.message.Envelope;
 import io.omnipaxos.core.model.ClusterConfig;
-import io.omnipaxos.core.model.Lineage;
 import io.omnipaxos.core.model.Membership;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.Storage;
@@ -48,7 +47,6 @@ import io.omnipaxos.node.internal.members.TransportPeers;
 import io.omnipaxos.node.internal.members.VoterRules;
 import io.omnipaxos.node.internal.release.FormatLevel;
 import io.omnipaxos.node.internal.release.LevelKeeper;
-import io.omnipaxos.node.internal.release.LevelKeeper.Past;
 import io.omnipaxos.node.internal.release.PeerReleases;
 import io.omnipaxos.support.internal.threads.DaemonThread;
 import io.omnipaxos.support.internal.threads.OccasionalThread;
@@ -119,6 +117,9 @@ public final class NodeRuntime implements TransportHandler {
 	private volatile @Nullable TransportPeers transportPeers;
 
 	private volatile @Nullable MemberChanges changes;
+
+	/** A node on a shared storage has none. */
+	private @Nullable LevelKeeper levelKeeper;
 
 	private State state = State.NEW;
 
@@ -278,21 +279,13 @@ public final class NodeRuntime implements TransportHandler {
 		this.state = State.STOPPED;
 		this.config = new OmniPaxosConfig(cluster, this.config.server());
 		Map<String, Replica> opened = new LinkedHashMap<>();
-		Runnable keeper;
 		try {
 			open(opened);
 			this.replicas = opened;
 			if (opened.values().stream().anyMatch((replica) -> replica.view().status().begun())) {
 				this.peerStorages.begin();
 			}
-			TransportPeers others = new TransportPeers(this.config, opened.values(), this.transport, addresses,
-					this.peerClock);
-			this.transportPeers = others;
-			keeper = keepFormatLevel(opened.values());
-			ClusterConfig reached = others.peers().configuration();
-			this.transport.start(new Transport.LocalNode(this.clusterName, this.config.server().pid(),
-					reached.configurationId(), this.storage.storageId(), this.peerStorages,
-					new OmniPaxosConfig(reached, this.config.server()), others.peers()), this);
+			connect(opened.values(), addresses);
 		}
 		catch (RuntimeException | Error ex) {
 			this.replicas = Map.of();
@@ -303,7 +296,7 @@ public final class NodeRuntime implements TransportHandler {
 		}
 		this.state = State.RUNNING;
 		try {
-			run(opened, keeper);
+			run(opened);
 		}
 		// The system may be unable to start a thread, also for stopping the replicas.
 		catch (RuntimeException | Error ex) {
@@ -313,37 +306,21 @@ public final class NodeRuntime implements TransportHandler {
 		}
 	}
 
-	/** Returns the step of a tick that keeps the format level. */
-	private Runnable keepFormatLevel(Collection<Replica> opened) {
-		if (sharesStorage()) {
-			return () -> {
-				// The transport finds the level in the shared storage.
-			};
+	/** Starts the transport, once the node can tell its peers the format level. */
+	private void connect(Collection<Replica> opened, Map<NodeId, String> addresses) {
+		TransportPeers others = new TransportPeers(this.config, opened, this.transport, addresses, this.peerClock);
+		this.transportPeers = others;
+		// The transport of a shared storage finds the level there.
+		if (this.logs.stream().noneMatch((log) -> log.participants().shareStorage())) {
+			this.levelKeeper = OwnLevel.start(this.formatLevel, this.storage, this.releases, opened, hasFixedVoters());
 		}
-		LevelKeeper keeper = new LevelKeeper(this.formatLevel, this.storage, this.releases,
-				() -> opened.stream()
-					.filter((log) -> log.view().indexes().decided() > 0 && Lineage.isIdentity(log.view().logId()))
-					.map((log) -> log.view().logId())
-					.toList(),
-				hasFixedVoters());
-		keeper.start(pastOf(opened), System.nanoTime());
-		return () -> keeper.tick(System.nanoTime());
+		ClusterConfig reached = others.peers().configuration();
+		this.transport.start(new Transport.LocalNode(this.clusterName, this.config.server().pid(),
+				reached.configurationId(), this.storage.storageId(), this.peerStorages,
+				new OmniPaxosConfig(reached, this.config.server()), others.peers()), this);
 	}
 
-	/** A release that has renamed its only log finds the entries under the other name. */
-	private Past pastOf(Collection<Replica> opened) {
-		if (opened.stream().anyMatch((log) -> log.view().indexes().accepted() > 0)
-				|| !this.storage.usedLogs().isEmpty()) {
-			return Past.ENTRIES;
-		}
-		return opened.stream().anyMatch((log) -> log.view().status().promise().n() > 0) ? Past.PROMISES : Past.NOTHING;
-	}
-
-	private boolean sharesStorage() {
-		return this.logs.stream().anyMatch((log) -> log.participants().shareStorage());
-	}
-
-	private void run(Map<String, Replica> opened, Runnable keeper) {
+	private void run(Map<String, Replica> opened) {
 		Set<String> dropped = TypeCheck.warnOfUnnamed(this.storage, opened.keySet());
 		// First, as a listener that is told of a replica may use its log immediately.
 		this.logs.forEach((log) -> log.starting(Objects.requireNonNull(opened.get(log.name())), this.releases));
@@ -366,8 +343,9 @@ public final class NodeRuntime implements TransportHandler {
 		this.logs.forEach((log) -> steps.add(() -> log.tick(this.keepForListeners)));
 		steps.addAll(snapshots);
 		steps.addAll(List.of(this.stateRules.room()::tick, upkeep::tick, others::tick, memberChanges::tick));
-		if (!sharesStorage()) {
-			steps.add(keeper);
+		LevelKeeper keeper = this.levelKeeper;
+		if (keeper != null) {
+			steps.add(() -> keeper.tick(System.nanoTime()));
 			steps.add(() -> this.releases.tick(others.idle(), System.nanoTime()));
 			steps.add(new PeerRooms(this.exchange, this.stateRules.room(), others::peers)::tick);
 		}
