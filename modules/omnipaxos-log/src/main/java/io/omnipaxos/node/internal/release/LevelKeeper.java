@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LevelKeeper {
 
-	/** Nodes without a vote are unknown until they have connected. */
+	/** Only voters know the nodes without a vote, and only once these have connected. */
 	private static final Duration WAIT_FOR_LEARNERS = Duration.ofSeconds(5);
 
 	private static final Logger logger = LoggerFactory.getLogger(LevelKeeper.class);
@@ -86,7 +86,7 @@ public final class LevelKeeper {
 		int lowestRelease = this.peers.lowestReleaseOfAll();
 		int found = Math.max(own.level(), this.peers.highestLevel(own));
 		if (found > 0) {
-			boolean mayRise = nanos - this.startNanos >= WAIT_FOR_LEARNERS.toNanos();
+			boolean mayRise = this.peers.hasVote() && nanos - this.startNanos >= WAIT_FOR_LEARNERS.toNanos();
 			reach(mayRise ? this.level.next(found, lowestRelease) : found, own.level() > 0 || !own.logs().isEmpty());
 		}
 		else if (lowestRelease >= Release.CURRENT) {

@@ -115,6 +115,10 @@ public final class PeerReleases implements Release.Source {
 			.reduce(lowestOfPeers(), Math::min);
 	}
 
+	boolean hasVote() {
+		return !this.peers.get().learner();
+	}
+
 	/** Returns the {@link #lowestRelease()}, or 0 unless all voters are up. */
 	int lowestReleaseOfAll() {
 		Peers now = this.peers.get();

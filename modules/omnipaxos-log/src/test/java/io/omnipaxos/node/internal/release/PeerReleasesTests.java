@@ -172,6 +172,15 @@ class PeerReleasesTests {
 	}
 
 	@Test
+	void aNodeWithoutAVoteDoesNotRaiseTheLevel() {
+		this.voters = ClusterConfig.of(1, 1);
+		startWithEntries(1, 4);
+		startWithEntries(4, 1).request(NEWEST);
+
+		assertThat(List.of(levelOf(1), levelOf(4))).containsOnly(OptionalInt.of(FIRST));
+	}
+
+	@Test
 	void aRequestedLevelWaitsForAVoterThatHasStopped() {
 		FormatLevel first = startWithEntries(1, 2, 3);
 		startWithEntries(2, 1, 3);
