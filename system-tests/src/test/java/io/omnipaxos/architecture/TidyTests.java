@@ -20,7 +20,7 @@ class TidyTests {
 	private static final int COLUMNS = 120;
 
 	private static final Pattern BANNED = Pattern
-		.compile("\\b(TODO|FIXME|XXX)\\b|Thread\\.sleep|printStackTrace\\(\\)|@Disabled(?!OnOs)");
+		.compile("\\b(TODO|FIXME|XXX)\\b|Thread\\.sleep|printStackTrace\\(\\)|@Disabled(?!OnOs)|@Deprecated");
 
 	private static final List<JavaSource> SOURCES = JavaSource.parse(
 			Stream.of("src/main/java", "src/test/java").flatMap((folder) -> Project.sources(folder).stream()).toList());
