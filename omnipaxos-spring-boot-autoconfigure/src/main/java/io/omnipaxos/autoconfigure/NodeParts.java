@@ -3,8 +3,11 @@ package io.omnipaxos.autoconfigure;
 import java.util.List;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
@@ -13,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * The transport and the storage of a node, which fit its settings.
@@ -35,7 +40,19 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 			throw new StorageAdvice(beans, environment).unavailableType();
 		}
 		new FormerStorages(beans, environment, properties, formation, storage).check(config.server().pid());
+		if (properties.storage().type() != Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
+			refuseMemory(formation.safety(storage), environment);
+		}
 		return new NodeParts(transport, storage);
+	}
+
+	private static void refuseMemory(DataSafety safety, Environment environment) {
+		if (safety.remedy() != null) {
+			throw new InvalidConfigurationPropertyValueException(StorageAdvice.TYPE,
+					environment.getProperty(StorageAdvice.TYPE),
+					"must be 'memory' if the data may be lost, because they would be %s. Otherwise, keep them: %s"
+						.formatted(safety.place(), StringUtils.uncapitalize(safety.remedy())));
+		}
 	}
 
 }

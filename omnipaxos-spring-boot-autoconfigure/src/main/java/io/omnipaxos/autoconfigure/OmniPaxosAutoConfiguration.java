@@ -15,7 +15,6 @@ import io.omnipaxos.autoconfigure.internal.MemoryStorages;
 import io.omnipaxos.autoconfigure.internal.NewLogWarning;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.ProcessExit;
 import io.omnipaxos.autoconfigure.internal.ProgressWatch;
 import io.omnipaxos.autoconfigure.internal.ServerConfigs;
@@ -174,7 +173,7 @@ public final class OmniPaxosAutoConfiguration {
 		OmniPaxosNode node = builder.build();
 		ofStates.applyTo(node);
 		requestFormatLevel(node, properties.cluster().formatLevel());
-		new DataReport(mode, formation, parts.storage()).starting(node, properties.storage().type() == Type.MEMORY);
+		DataReport.log(node, mode, formation.safety(parts.storage()));
 		return node;
 	}
 
@@ -196,12 +195,9 @@ public final class OmniPaxosAutoConfiguration {
 	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
-	OmniPaxosLifecycle omniPaxosLifecycle(OmniPaxosNode node, ObjectProvider<StorageFactory> storage,
-			OmniPaxosProperties properties, ConfigurableApplicationContext context, ClusterMode mode,
-			ClusterFormation formation) {
-		Runnable warnIfLast = () -> storage.ifUnique((used) -> new DataReport(mode, formation, used).stopping(node));
-		return new OmniPaxosLifecycle(node, formation, properties.shutdown().handOverTimeout(), context::isClosed,
-				warnIfLast);
+	OmniPaxosLifecycle omniPaxosLifecycle(OmniPaxosNode node, OmniPaxosProperties properties,
+			ConfigurableApplicationContext context, ClusterFormation formation) {
+		return new OmniPaxosLifecycle(node, formation, properties.shutdown().handOverTimeout(), context::isClosed);
 	}
 
 	@Bean

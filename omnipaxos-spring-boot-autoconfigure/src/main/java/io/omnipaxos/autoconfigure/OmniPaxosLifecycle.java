@@ -45,8 +45,6 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 
 	private final ClusterFormation formation;
 
-	private final Runnable left;
-
 	private volatile boolean begun;
 
 	private volatile boolean running;
@@ -54,15 +52,13 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 	/**
 	 * Creates the lifecycle of a node.
 	 * @param closing returns whether the application is closed, and not only stopped
-	 * @param left runs when the node has left its cluster
 	 */
 	OmniPaxosLifecycle(OmniPaxosNode node, ClusterFormation formation, Duration handOverTimeout,
-			BooleanSupplier closing, Runnable left) {
+			BooleanSupplier closing) {
 		this.node = node;
 		this.formation = formation;
 		this.handOverTimeout = handOverTimeout;
 		this.closing = closing;
-		this.left = left;
 	}
 
 	@Override
@@ -89,12 +85,10 @@ final class OmniPaxosLifecycle implements SmartLifecycle {
 			CompletableFuture<Void> leaving = this.formation.leave(this.node);
 			if (this.node.isOwnThread()) {
 				// The node can't hand over while this blocks its thread.
-				this.left.run();
 				this.node.stop(this.handOverTimeout);
 				return;
 			}
 			await(leaving, "vote");
-			this.left.run();
 		}
 		else if (!this.node.isOwnThread()) {
 			await(this.formation.suspend(this.node), "vote");

@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
  */
 record StorageAdvice(ListableBeanFactory beans, Environment environment) {
 
-	private static final String TYPE = "omnipaxos.storage.type";
+	static final String TYPE = "omnipaxos.storage.type";
 
 	private static final String URL = "spring.datasource.url";
 

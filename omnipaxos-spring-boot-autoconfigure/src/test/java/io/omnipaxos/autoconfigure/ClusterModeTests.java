@@ -159,18 +159,6 @@ class ClusterModeTests {
 		assertThat(outsideOfTheTest(found + disk + " cluster.name=omnipaxos")).isEqualTo("2 omnipaxos " + storage);
 	}
 
-	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void memoryOnANetworkIsAWarningUnlessItWasChosen(CapturedOutput output) {
-		String advice = "To keep it, set 'omnipaxos.cluster.discovery=database'";
-		outsideOfTheTest("cluster.discovery=dns:localhost storage.type=memory");
-		assertThat(output).doesNotContain(advice);
-
-		outsideOfTheTest("cluster.discovery=dns:localhost");
-		assertThat(output.getOut().lines()).anySatisfy(
-				(line) -> assertThat(line).contains("WARN", "in memory only", "is lost when all nodes stop", advice));
-	}
-
 	/** It would write to the developer's log. */
 	@Test
 	void anApplicationWithoutSettingsOnAnotherThreadOfATestIsATest() {

@@ -65,7 +65,7 @@ final class NetworkFormation implements ClusterFormation {
 	public DataSafety safety(StorageFactory storage) {
 		return DataSafety.ofNodeWith(storage,
 				"as long as a majority of the voters keeps running and each release has its log",
-				"To keep it, set 'omnipaxos.cluster.discovery=database', or give each instance a disk with"
+				"Set 'omnipaxos.cluster.discovery=database', or give each instance a disk with"
 						+ " 'omnipaxos.storage.type=file' and 'omnipaxos.storage.file.path' (docs/deploy/disks.md)");
 	}
 

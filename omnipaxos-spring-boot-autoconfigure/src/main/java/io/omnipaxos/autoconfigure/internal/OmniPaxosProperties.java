@@ -255,7 +255,7 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 *
 	 * @param type Type of storage: file, jdbc, rocksdb or memory. With a node ID, the
 	 * default is jdbc if the application has a single or primary data source, or one for
-	 * the logs, and otherwise memory. With discovery on a network, it is memory.
+	 * the logs. Outside of tests, a node only keeps its data in memory if this says so.
 	 * @param snapshotEvery Number of entries between two snapshots of a log that has a
 	 * snapshotter, and of every replicated state. By default, only states take snapshots,
 	 * depending on their size.

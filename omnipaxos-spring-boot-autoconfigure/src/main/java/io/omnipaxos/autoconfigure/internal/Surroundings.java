@@ -56,6 +56,11 @@ public enum Surroundings {
 		return found;
 	}
 
+	/** Returns whether the application was started by a test, or for tests. */
+	public boolean isForTests() {
+		return this == TEST || this == NEAR_TEST;
+	}
+
 	static Surroundings detect(Environment environment) {
 		StackTraceElement[] stack = Thread.currentThread().getStackTrace();
 		if (runsTest(stack) || isTrainingRun()) {

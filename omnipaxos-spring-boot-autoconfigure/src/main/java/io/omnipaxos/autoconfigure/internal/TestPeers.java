@@ -42,7 +42,7 @@ final class TestPeers implements ApplicationListener<ApplicationPreparedEvent> {
 			return;
 		}
 		Surroundings surroundings = Surroundings.of(environment, context.getBeanFactory());
-		int port = (surroundings == Surroundings.TEST || surroundings == Surroundings.NEAR_TEST) ? portOf(context) : 0;
+		int port = surroundings.isForTests() ? portOf(context) : 0;
 		if (port <= 0) {
 			return;
 		}

@@ -121,7 +121,7 @@ final class DatabaseFormation implements ClusterFormation, LogDatabase {
 	public DataSafety safety(StorageFactory storage) {
 		if (this.embedded) {
 			return new DataSafety("in a database in memory, which other processes don't share",
-					"until this process ends", null);
+					"until this process ends", "Set 'spring.datasource.url' to a database server");
 		}
 		if (this.file) {
 			return new DataSafety("in a database file, which other machines don't share",
@@ -144,11 +144,7 @@ final class DatabaseFormation implements ClusterFormation, LogDatabase {
 			logger.warn("The database is a file: each machine or container is a separate cluster. If there are several,"
 					+ " set 'spring.datasource.url' to a database server");
 		}
-		if (this.embedded) {
-			logger.warn("The database is in the memory of this process: each instance is a separate cluster, and loses"
-					+ " its data when it stops. Outside of tests, set 'spring.datasource.url' to a database server");
-		}
-		else if (this.weakness != null) {
+		if (!this.embedded && this.weakness != null) {
 			logger.warn("Confirmed writes may be lost in a crash of the database: {}", this.weakness);
 		}
 	}

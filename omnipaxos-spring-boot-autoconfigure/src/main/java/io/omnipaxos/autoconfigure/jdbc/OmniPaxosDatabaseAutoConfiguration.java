@@ -75,11 +75,11 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		if (jdbc.isDeferProjections()) {
 			logger.warn("'omnipaxos.storage.jdbc.defer-projections' has no effect in the mode 'database'. Remove it");
 		}
-		checkSettings(properties);
 		DataSource dataSource = qualified.getIfAvailable(dataSources::getObject);
 		String name = ApplicationName.of(properties.cluster().name(), environment, beans).cluster();
-		checkName(name, properties, environment);
 		SharedTables tables = new SharedTables(dataSource, jdbc.getUrl(), name);
+		checkSettings(properties, tables);
+		checkName(name, properties, environment);
 		tables.checkPool(new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()),
 				dataSources.getIfUnique(() -> dataSource));
 		String weakness = tables.prepare(jdbc, environment.containsProperty("omnipaxos.cluster.name"),
@@ -107,9 +107,10 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 		}
 	}
 
-	private static void checkSettings(OmniPaxosProperties properties) {
+	private static void checkSettings(OmniPaxosProperties properties, SharedTables tables) {
 		OmniPaxosProperties.Storage.Type type = properties.storage().type();
-		if (type != null && type != OmniPaxosProperties.Storage.Type.JDBC) {
+		if (type != null && type != OmniPaxosProperties.Storage.Type.JDBC
+				&& !(type == OmniPaxosProperties.Storage.Type.MEMORY && tables.isEmbedded())) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.storage.type", type,
 					"must not be set if 'omnipaxos.cluster.discovery' is 'database', which keeps the logs in the"
 							+ " database. Remove one of them. To take existing logs along, see docs/advanced/moving.md");
