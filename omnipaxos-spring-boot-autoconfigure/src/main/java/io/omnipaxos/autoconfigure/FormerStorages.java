@@ -12,7 +12,6 @@ import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
-import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageException;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.storage.internal.format.NodeIdentity;
@@ -61,14 +60,6 @@ final class FormerStorages {
 	 * be read
 	 */
 	void check(NodeId node) {
-		// The writer of a directory may be refused after this instance has begun to
-		// follow it.
-		if (mode() == ClusterMode.DIRECTORY && this.storage instanceof MemoryStorageFactory) {
-			this.formation.checkBeforeTakeOver(
-					(taken) -> new FormerStorages(this.beans, this.environment, this.properties, this.formation, taken)
-						.check(node));
-			return;
-		}
 		if (mode() == ClusterMode.TEST || isUsed()) {
 			return;
 		}

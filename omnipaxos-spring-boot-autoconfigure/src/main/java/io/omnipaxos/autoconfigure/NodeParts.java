@@ -1,14 +1,17 @@
 package io.omnipaxos.autoconfigure;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
+import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
+import io.omnipaxos.core.storage.MemoryStorageFactory;
 import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.Transport;
@@ -30,7 +33,7 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 
 	static NodeParts checked(ListableBeanFactory beans, Environment environment, OmniPaxosProperties properties,
 			OmniPaxosConfig config, ClusterFormation formation, @Nullable Transport transport,
-			ObjectProvider<StorageFactory> storages) {
+			ObjectProvider<StorageFactory> storages, List<String> logs) {
 		List<NodeId> peers = config.cluster().peersOf(config.server().pid());
 		if (transport == null && !peers.isEmpty()) {
 			throw new MissingTransportException(peers);
@@ -39,7 +42,17 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 		if (storage == null) {
 			throw new StorageAdvice(beans, environment).unavailableType();
 		}
-		new FormerStorages(beans, environment, properties, formation, storage).check(config.server().pid());
+		Consumer<StorageFactory> check = (stored) -> {
+			new FormerStorages(beans, environment, properties, formation, stored).check(config.server().pid());
+			new RenamedLogs(logs, properties.storage().givenUp()).check(stored);
+		};
+		// An instance that follows the writer of a directory only gets its storage later.
+		if (beans.getBean(ClusterMode.class) == ClusterMode.DIRECTORY && storage instanceof MemoryStorageFactory) {
+			formation.checkBeforeTakeOver(check);
+		}
+		else {
+			check.accept(storage);
+		}
 		if (properties.storage().type() != Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
 			refuseMemory(formation.safety(storage), environment);
 		}

@@ -134,9 +134,9 @@ public final class OmniPaxosAutoConfiguration {
 	@ConditionalOnMissingBean(OmniPaxosNode.class)
 	NodeParts omniPaxosNodeParts(ListableBeanFactory beans, Environment environment, OmniPaxosProperties properties,
 			OmniPaxosConfig config, ClusterFormation formation, ObjectProvider<Transport> transport,
-			ObjectProvider<StorageFactory> storage) {
+			ObjectProvider<StorageFactory> storage, ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states) {
 		return NodeParts.checked(beans, environment, properties, config, formation, transport.getIfAvailable(),
-				storage);
+				storage, types(logs, states).stream().map(EntryType::name).toList());
 	}
 
 	@Bean

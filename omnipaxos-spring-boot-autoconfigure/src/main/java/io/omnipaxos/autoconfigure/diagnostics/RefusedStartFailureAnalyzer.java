@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.diagnostics;
 
 import io.omnipaxos.autoconfigure.internal.LogsElsewhereException;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
+import io.omnipaxos.autoconfigure.internal.RenamedLogException;
 import io.omnipaxos.autoconfigure.internal.SameLogNameException;
 import io.omnipaxos.core.storage.StorageConfigurationException;
 import io.omnipaxos.node.ConfigFileException;
@@ -88,6 +89,9 @@ class RefusedStartFailureAnalyzer implements FailureAnalyzer {
 		if (cause instanceof LogsElsewhereException elsewhere) {
 			return new FailureAnalysis(LOGS_ELSEWHERE.formatted(elsewhere.place()),
 					USE_THEM.formatted(elsewhere.remedy(), elsewhere.storageId()), elsewhere);
+		}
+		if (cause instanceof RenamedLogException renamed) {
+			return new FailureAnalysis(renamed.getMessage() + ".", renamed.remedy(), renamed);
 		}
 		if (cause instanceof MissingTransportException missing) {
 			return new FailureAnalysis(NO_TRANSPORT.formatted(missing.peers()), SET_A_PORT, missing);

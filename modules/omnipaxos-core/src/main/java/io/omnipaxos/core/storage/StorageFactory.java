@@ -59,6 +59,16 @@ public interface StorageFactory extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether a log was created, even if it is still empty. A node refuses to
+	 * create a log next to a {@linkplain #usedLogs used one} that it does not open.
+	 * @param log name of the log
+	 * @return {@code true} also if the storage can't tell
+	 */
+	default boolean hasLog(String log) {
+		return true;
+	}
+
+	/**
 	 * Returns what {@link #rememberLogs} has stored last, or an empty map.
 	 * @throws StorageException if the storage can't be read
 	 */

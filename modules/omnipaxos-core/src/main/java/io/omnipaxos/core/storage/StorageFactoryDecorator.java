@@ -42,6 +42,11 @@ public abstract class StorageFactoryDecorator implements StorageFactory {
 	}
 
 	@Override
+	public boolean hasLog(String log) {
+		return this.storages.hasLog(log);
+	}
+
+	@Override
 	public Map<String, Integer> knownLogs() {
 		return this.storages.knownLogs();
 	}

@@ -63,6 +63,16 @@ final class LocalLogs extends StorageFactoryDecorator implements MemoryLimit {
 	}
 
 	@Override
+	public boolean hasLog(String log) {
+		try (SharedStorage storage = this.connections.get()) {
+			return storage.logs().containsKey(log);
+		}
+		catch (StorageUnavailableException ex) {
+			return true;
+		}
+	}
+
+	@Override
 	public String toString() {
 		return SharedTransport.VOTER_NAME;
 	}

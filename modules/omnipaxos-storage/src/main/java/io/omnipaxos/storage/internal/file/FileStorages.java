@@ -234,6 +234,12 @@ public final class FileStorages implements StorageFactory {
 		return this.node.record().logs().keySet().stream().filter(this::isUsed).collect(Collectors.toSet());
 	}
 
+	@Override
+	public synchronized boolean hasLog(String log) {
+		checkOpen();
+		return this.node.record().logs().containsKey(log);
+	}
+
 	private boolean isUsed(String log) {
 		FileStorage storage = this.open.get(log);
 		StoredState state = (storage != null) ? storage.load()

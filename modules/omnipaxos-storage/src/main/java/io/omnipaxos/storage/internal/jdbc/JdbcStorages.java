@@ -146,6 +146,11 @@ public final class JdbcStorages implements StorageFactory {
 	}
 
 	@Override
+	public boolean hasLog(String log) {
+		return database().read("The names of the logs can't be read", LogRow::names).contains(log);
+	}
+
+	@Override
 	public OptionalInt formatLevel() {
 		return OptionalInt.of(this.identity.formatLevel());
 	}

@@ -63,6 +63,11 @@ record LogRow(int logId, String name, @Nullable String owner, long writeCount, L
 			.collect(Collectors.toSet());
 	}
 
+	/** Returns the names of all logs. */
+	static List<String> names(Connection connection) throws SQLException {
+		return Sql.rows(connection, ALL, (row) -> row.getString(2));
+	}
+
 	/** Returns the names of the logs that name a journal, and that nobody has open. */
 	static List<String> abandonedWithJournal(Connection connection, Dialect dialect) throws SQLException {
 		List<String> names = new ArrayList<>();

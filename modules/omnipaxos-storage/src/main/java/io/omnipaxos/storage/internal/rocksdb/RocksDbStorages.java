@@ -91,6 +91,11 @@ public final class RocksDbStorages implements StorageFactory {
 	}
 
 	@Override
+	public boolean hasLog(String log) {
+		return this.database.get(Keys.log(log)) != null;
+	}
+
+	@Override
 	public Map<String, Integer> knownLogs() {
 		return this.database.iterate(this.database.logs(), (iterator) -> {
 			Map<String, Integer> logs = new HashMap<>();
