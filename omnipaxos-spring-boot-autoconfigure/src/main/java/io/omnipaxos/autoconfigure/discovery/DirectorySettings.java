@@ -2,6 +2,7 @@ package io.omnipaxos.autoconfigure.discovery;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
@@ -11,7 +12,9 @@ import io.omnipaxos.autoconfigure.internal.settings.UnknownProperty;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDataSource;
 
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.system.ApplicationHome;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
@@ -40,6 +43,9 @@ record DirectorySettings(OmniPaxosProperties properties, ConfigurableEnvironment
 
 	private static final String FOUNDERS = "omnipaxos.cluster.founders";
 
+	private static final String IN_DATABASE = "must be 'database', with"
+			+ " 'omnipaxos.storage.jdbc.initialize-schema=always', to keep the logs in the database of this application";
+
 	/**
 	 * Checks the settings.
 	 * @throws InvalidConfigurationPropertyValueException if they are for another mode
@@ -59,15 +65,25 @@ record DirectorySettings(OmniPaxosProperties properties, ConfigurableEnvironment
 		if (!chosen && surroundings == Surroundings.CONTAINER) {
 			throw missing(ClusterMode.DISCOVERY, choicesInContainer());
 		}
+		if (!chosen && surroundings == Surroundings.MACHINE && hasDatabaseServer() && isPackaged()) {
+			throw missing(ClusterMode.DISCOVERY, IN_DATABASE + ". If all instances run on this machine, in this working"
+					+ " directory, set it to 'directory' instead, which keeps the logs in ./data/omnipaxos");
+		}
+	}
+
+	/** An IDE or a build tool runs the classes from a directory. */
+	private boolean isPackaged() {
+		return Stream.of(this.beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+			.flatMap((bean) -> Stream.ofNullable(this.beans.getType(bean, false)))
+			.map((type) -> new ApplicationHome(ClassUtils.getUserClass(type)).getSource())
+			.anyMatch((source) -> source != null && source.isFile());
 	}
 
 	private String choicesInContainer() {
 		String network = "'dns:' and the name of a service that has the addresses of all instances, such as"
 				+ " dns:shop-peers. Or set it to 'directory' for a single container, and keep ./data/omnipaxos on a named"
 				+ " volume";
-		return hasDatabaseServer()
-				? "must be 'database', with 'omnipaxos.storage.jdbc.initialize-schema=always', to keep the logs in the"
-						+ " database of this application. Or set it to " + network
+		return hasDatabaseServer() ? IN_DATABASE + ". Or set it to " + network
 				: "must be " + network + ". With a database server, 'database' needs neither";
 	}
 

@@ -96,10 +96,13 @@ public final class OmniPaxosDatabaseAutoConfiguration {
 			return;
 		}
 		if (application.isBlank()) {
-			logger.warn("This application has no name, so it shares its logs with every other one on this database"
-					+ " that has none. If there is one, set 'spring.application.name' before its first start");
+			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
+					("must be set, because this application has no 'spring.application.name', and would share its logs"
+							+ " with every other one on this database that has none. If it already has logs there, set"
+							+ " it to '%s'")
+						.formatted(name));
 		}
-		else if (!application.equals(name) && name.equals(properties.cluster().name())) {
+		if (!application.equals(name) && name.equals(properties.cluster().name())) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
 					("must be set, because the name of the application, '%s', has no ASCII letter or digit. Choose one"
 							+ " that no other application on this database has")
