@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param peerNames names of which the certificate of a peer has to contain one, in which
  * {@code {pid}} is replaced by the peer's pid; if empty, it has to contain the host of
  * the peer's address
+ * @param allowsUnauthenticated whether a peer that proves no secret is accepted, also
+ * through a proxy on this machine. Certificates are still required if there is a key
  */
 public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nullable PeerTls tls,
-		List<String> peerNames) {
+		List<String> peerNames, boolean allowsUnauthenticated) {
 
 	private static final int SHORTEST_SECRET = 32;
 
@@ -31,7 +33,7 @@ public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nulla
 	 * exception are clusters whose nodes all have loopback addresses, which only accept
 	 * streams from the same machine.
 	 */
-	public static final StreamSecurity NONE = new StreamSecurity(List.of(), Duration.ofMinutes(1), null, List.of());
+	public static final StreamSecurity NONE = new StreamSecurity(List.of(), Duration.ofMinutes(1), null, List.of(), false);
 
 	/**
 	 * Authentication by a shared secret, for clocks that differ by at most a minute.
@@ -43,7 +45,7 @@ public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nulla
 					+ " the output of 'openssl rand -base64 32'")
 				.formatted(secret.length(), SHORTEST_SECRET));
 		}
-		return new StreamSecurity(List.of(secret), Duration.ofMinutes(1), null, List.of());
+		return new StreamSecurity(List.of(secret), Duration.ofMinutes(1), null, List.of(), false);
 	}
 
 	public StreamSecurity {
@@ -72,7 +74,7 @@ public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nulla
 	 * impersonating its peers.
 	 */
 	public boolean isLocked() {
-		return !this.secrets.isEmpty() || requiresCertificates();
+		return (!this.secrets.isEmpty() && !this.allowsUnauthenticated) || requiresCertificates();
 	}
 
 	/**
@@ -83,9 +85,17 @@ public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nulla
 		return !isLocked() && Loopback.areAll(peers);
 	}
 
+	/**
+	 * Returns whether a request or an answer of a peer has to prove a secret.
+	 * @param proof the proof that it has, or {@code null} or an empty text if it has none
+	 */
+	public boolean checks(@Nullable String proof) {
+		return !this.secrets.isEmpty() && (!this.allowsUnauthenticated || (proof != null && !proof.isEmpty()));
+	}
+
 	/** Returns the same configuration with other keys for TLS. */
 	StreamSecurity with(PeerTls other) {
-		return new StreamSecurity(this.secrets, this.maxClockSkew, other, this.peerNames);
+		return new StreamSecurity(this.secrets, this.maxClockSkew, other, this.peerNames, this.allowsUnauthenticated);
 	}
 
 	/** Excludes the secrets. */

@@ -40,7 +40,7 @@ class HandshakeFuzzTests {
 	private static final String SECRET = "a secret that only the nodes know";
 
 	private static final StreamSecurity SECURITY = new StreamSecurity(List.of(SECRET), Duration.ofSeconds(5), null,
-			List.of());
+			List.of(), false);
 
 	private final RecordingHandler handler = new RecordingHandler();
 

@@ -136,7 +136,7 @@ class PeerNameTests {
 	}
 
 	private TestNode node(long pid, PeerTls bundle, Path keysOfServer, List<String> names, RecordingHandler handler) {
-		StreamSecurity security = new StreamSecurity(SECRETS, Duration.ofMinutes(1), bundle, names);
+		StreamSecurity security = new StreamSecurity(SECRETS, Duration.ofMinutes(1), bundle, names, false);
 		return new TestNode(pid, TestNode.settings(), security, this.ports, (port) -> {
 			TomcatServletWebServerFactory tomcat = TestNode.tomcat(port);
 			tomcat.setSsl(authority.server(keysOfServer));

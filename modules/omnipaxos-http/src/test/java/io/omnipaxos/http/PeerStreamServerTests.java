@@ -180,7 +180,7 @@ class PeerStreamServerTests {
 	}
 
 	private static StreamSecurity with(PeerTls tls) {
-		return new StreamSecurity(List.of(), Duration.ofMinutes(1), tls, List.of("kv-{pid}"));
+		return new StreamSecurity(List.of(), Duration.ofMinutes(1), tls, List.of("kv-{pid}"), false);
 	}
 
 	private Node node(NodeId pid, StreamSecurity security, RecordingHandler handler) throws IOException {

@@ -43,7 +43,7 @@ final class RoundTripMain {
 			throughTomcat("Tomcat", StreamSecurity.NONE, TestNode::tomcat);
 			throughOwnPorts("own ports", StreamSecurity.NONE);
 			StreamSecurity tls = new StreamSecurity(List.of(), Duration.ofMinutes(1), authority.bundle(keys),
-					List.of("kv"));
+					List.of("kv"), false);
 			throughTomcat("Tomcat, TLS", tls, (port) -> {
 				TomcatServletWebServerFactory tomcat = TestNode.tomcat(port);
 				tomcat.setSsl(authority.server(keys));

@@ -92,7 +92,7 @@ class SharedSecretTests {
 	}
 
 	private TestNode node(long pid, List<String> secrets, RecordingHandler handler) {
-		StreamSecurity security = new StreamSecurity(secrets, Duration.ofMinutes(1), null, List.of());
+		StreamSecurity security = new StreamSecurity(secrets, Duration.ofMinutes(1), null, List.of(), false);
 		return new TestNode(pid, TestNode.settings(), security, this.ports, TestNode::tomcat).start(handler);
 	}
 

@@ -31,7 +31,7 @@ class SlowStrangersTests {
 	private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final StreamSecurity LOCKED = new StreamSecurity(List.of("a secret that only the nodes know"),
-			Duration.ofMinutes(1), null, List.of());
+			Duration.ofMinutes(1), null, List.of(), false);
 
 	private final RecordingHandler one = new RecordingHandler();
 

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.omnipaxos.http.Discovery;
+import io.omnipaxos.http.internal.address.Loopback;
 import io.omnipaxos.support.internal.text.Urls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +38,11 @@ final class NamedInstances implements Discovery {
 
 	private final Lookup lookup;
 
-	private NamedInstances(String text, Lookup lookup) {
+	private final boolean onThisMachine;
+
+	private NamedInstances(String text, boolean onThisMachine, Lookup lookup) {
 		this.text = text;
+		this.onThisMachine = onThisMachine;
 		this.lookup = lookup;
 	}
 
@@ -58,7 +62,7 @@ final class NamedInstances implements Discovery {
 		if (dns.matches()) {
 			DnsName name = new DnsName(dns.group(1));
 			int port = port(dns);
-			return new NamedInstances(text,
+			return new NamedInstances(text, dns.group(1).equalsIgnoreCase("localhost"),
 					() -> name.addresses().stream().map((address) -> place.at(address, port)).toList());
 		}
 		List<URI> listed = Stream.of(text.split(",")).map(String::strip).map((one) -> address(one, place)).toList();
@@ -77,7 +81,7 @@ final class NamedInstances implements Discovery {
 							+ " 'omnipaxos.cluster.founders'",
 					different, founders);
 		}
-		return new NamedInstances(text, () -> listed);
+		return new NamedInstances(text, Loopback.areAll(listed), () -> listed);
 	}
 
 	private static URI address(String text, StreamPlace place) {
@@ -108,6 +112,11 @@ final class NamedInstances implements Discovery {
 		return new InvalidConfigurationPropertyValueException("omnipaxos.cluster.discovery", text,
 				"must be 'dns:' and a host name, such as dns:shop-peers, or the addresses of all instances, such as"
 						+ " kv-1:8080,kv-2:8080,kv-3:8080, without underscores");
+	}
+
+	/** Returns whether the setting only has loopback addresses, without any lookup. */
+	boolean areOnThisMachine() {
+		return this.onThisMachine;
 	}
 
 	@Override

@@ -17,16 +17,12 @@ import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.http.Discovery;
 import io.omnipaxos.node.OmniPaxosConfig;
 import io.omnipaxos.node.OmniPaxosNode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the cluster of an instance over the network, or founds it with others. The
  * cluster chooses its voters, and a voter that stops hands its vote over.
  */
 final class NetworkFormation implements ClusterFormation {
-
-	private static final Logger logger = LoggerFactory.getLogger(NetworkFormation.class);
 
 	private final String clusterName;
 
@@ -70,6 +66,11 @@ final class NetworkFormation implements ClusterFormation {
 	}
 
 	@Override
+	public boolean looksBeyondThisMachine() {
+		return !(this.discovery instanceof NamedInstances named && named.areOnThisMachine());
+	}
+
+	@Override
 	public void customize(OmniPaxosNode.Builder builder) {
 		builder.voters(this.properties.voters(), this.properties.replaceAfter()).deferVote();
 		String machine = this.properties.machine();
@@ -80,13 +81,8 @@ final class NetworkFormation implements ClusterFormation {
 
 	@Override
 	public void start(OmniPaxosNode node) {
-		HttpTransport streams = this.transport.get();
-		if (!streams.provesPeers()) {
-			logger.warn("Instances can't authenticate each other: any client that reaches their web servers can change"
-					+ " the data. Set 'omnipaxos.transport.secret' to the same secret for all");
-		}
 		ClusterFormation.awaitStart(
-				streams.find(node, this.discovery, this.properties.foundersOrVoters(), this.properties.voters()));
+				this.transport.get().find(node, this.discovery, this.properties.foundersOrVoters(), this.properties.voters()));
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.omnipaxos.autoconfigure.OmniPaxosAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ConditionalOnNamedNode;
 import io.omnipaxos.autoconfigure.internal.HttpTransport;
 import io.omnipaxos.autoconfigure.internal.NodeEnd;
@@ -62,9 +63,9 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(value = { StreamSecurity.class, Transport.class }, ignored = HttpTransport.class)
 	StreamSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
-			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles, Environment environment) {
+			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles, Environment environment, ObjectProvider<ClusterFormation> formation) {
 		StreamSecurity security = new TransportSecurityFactory(transport, bundles.getIfAvailable())
-			.create(StreamsOfProperties.peers(config, properties));
+			.create(StreamsOfProperties.peers(config, properties), formation.stream().anyMatch(ClusterFormation::looksBeyondThisMachine));
 		if (transport.port() == null) {
 			TransportSecurityFactory.warnIfNotAsked(security, environment);
 		}
@@ -78,8 +79,9 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 			BeanFactory beans) {
 		StreamsOfProperties streams = new StreamsOfProperties(config, properties, transport);
 		HttpTransport created = new HttpTransport(streams.settings(), security, streams.addresses());
-		TransportSecurityFactory.warnIfOpen(security, streams.peers(), transport.path(),
-				beans.containsBean(OmniPaxosHttpSecurityAutoConfiguration.FILTER_CHAIN));
+		if (beans.containsBean(OmniPaxosHttpSecurityAutoConfiguration.FILTER_CHAIN)) {
+			TransportSecurityFactory.warnIfShutOut(security, streams.peers(), transport.path());
+		}
 		String bundle = transport.ssl().bundle();
 		if (bundle != null) {
 			bundles.ifAvailable((all) -> all.addBundleUpdateHandler(bundle,

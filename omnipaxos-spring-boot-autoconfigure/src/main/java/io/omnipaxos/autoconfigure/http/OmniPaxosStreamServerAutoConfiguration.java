@@ -38,7 +38,7 @@ public final class OmniPaxosStreamServerAutoConfiguration {
 	StreamSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
 			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles) {
 		return new TransportSecurityFactory(transport, bundles.getIfAvailable())
-			.create(StreamsOfProperties.peers(config, properties));
+			.create(StreamsOfProperties.peers(config, properties), false);
 	}
 
 	@Bean
@@ -46,7 +46,6 @@ public final class OmniPaxosStreamServerAutoConfiguration {
 			OmniPaxosTransportProperties transport, StreamSecurity security, ObjectProvider<SslBundles> bundles) {
 		StreamsOfProperties streams = new StreamsOfProperties(config, properties, transport);
 		PeerStreams created = new PeerStreams(streams.settings(), security, streams.addresses());
-		TransportSecurityFactory.warnIfOpen(security, streams.peers(), transport.path(), false);
 		String bundle = transport.ssl().bundle();
 		if (bundle != null) {
 			bundles.ifAvailable((all) -> all.addBundleUpdateHandler(bundle,

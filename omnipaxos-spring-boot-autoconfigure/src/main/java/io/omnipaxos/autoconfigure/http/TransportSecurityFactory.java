@@ -29,6 +29,8 @@ final class TransportSecurityFactory {
 
 	private static final String BUNDLE = "omnipaxos.transport.ssl.bundle";
 
+	private static final String UNAUTHENTICATED = "omnipaxos.transport.allow-unauthenticated";
+
 	private final OmniPaxosTransportProperties properties;
 
 	private final @Nullable SslBundles bundles;
@@ -38,13 +40,30 @@ final class TransportSecurityFactory {
 		this.bundles = bundles;
 	}
 
-	StreamSecurity create(Map<NodeId, URI> peers) {
+	/**
+	 * Creates the authentication.
+	 * @param findsOthers whether further peers may be found on other machines
+	 */
+	StreamSecurity create(Map<NodeId, URI> peers, boolean findsOthers) {
 		String name = this.properties.ssl().bundle();
 		SslBundle bundle = (name != null) ? bundle(name) : null;
 		StreamSecurity security = new StreamSecurity(this.properties.secrets(), this.properties.maxClockSkew(),
-				(bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames());
+				(bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames(), this.properties.allowUnauthenticated());
 		if (name != null) {
 			check(security, name, peers);
+		}
+		if (!security.isLocked() && !security.allowsUnauthenticated()
+				&& (findsOthers || !security.takesOnlyFromThisMachine(peers.values()))) {
+			throw new InvalidConfigurationPropertyValueException("omnipaxos.transport.secret", null,
+					("must be the same secret on every node, such as the output of 'openssl rand -base64 32'. Without"
+							+ " it, any client that reaches this node could read and change the data. Or give each node a"
+							+ " certificate with '%s'. If a service mesh authenticates the peers, or the cluster already"
+							+ " runs without a secret, set '%s' to true: see docs/deploy/security.md")
+						.formatted(BUNDLE, UNAUTHENTICATED));
+		}
+		if (security.allowsUnauthenticated() && !security.secrets().isEmpty()) {
+			logger.warn("The secret keeps no one out while '{}' is set. Remove that once every node has the secret",
+					UNAUTHENTICATED);
 		}
 		return security;
 	}
@@ -100,25 +119,11 @@ final class TransportSecurityFactory {
 		}
 	}
 
-	/**
-	 * Warns once if other clients may be able to reach this node, and there is no
-	 * authentication.
-	 * @param guarded whether the application uses Spring Security
-	 */
-	static void warnIfOpen(StreamSecurity security, Map<NodeId, URI> peers, String path, boolean guarded) {
-		if (security.isLocked() || security.takesOnlyFromThisMachine(peers.values())) {
-			return;
-		}
-		String remedy = "Set 'omnipaxos.transport.secret' to the same secret on every node, or"
-				+ " 'omnipaxos.transport.ssl.bundle' to the node's certificate";
-		if (guarded) {
-			logger.warn("Peers can't be authenticated, so Spring Security refuses all requests to '{}', unless"
-					+ " the application defines another filter chain for it. {}", path, remedy);
-		}
-		else {
-			logger.warn("Peer streams are not authenticated: any client that reaches this node's web server can"
-					+ " send messages as a peer, and change the data. {}. Otherwise, use it only in a"
-					+ " network that you trust", remedy);
+	/** Warns if the filter chain of the streams lets no peer pass. */
+	static void warnIfShutOut(StreamSecurity security, Map<NodeId, URI> peers, String path) {
+		if (!security.isLocked() && !security.takesOnlyFromThisMachine(peers.values())) {
+			logger.warn("Peers can't be authenticated, so Spring Security refuses all requests to '{}', unless the"
+					+ " application defines another filter chain for it", path);
 		}
 	}
 

@@ -32,6 +32,11 @@ public interface ClusterFormation {
 	/** Returns where the data of a node with this storage is, and what it survives. */
 	DataSafety safety(StorageFactory storage);
 
+	/** Returns whether the node may find peers on other machines while it runs. */
+	default boolean looksBeyondThisMachine() {
+		return false;
+	}
+
 	/** Adds what the nodes of this mode need. */
 	default void customize(OmniPaxosNode.Builder builder) {
 	}

@@ -358,7 +358,7 @@ class SecurityTableTests {
 				KeyManager[] keys = (this.visitor == Visitor.NODE) ? managers.getKeyManagers() : new KeyManager[0];
 				return new StreamSecurity(List.of(), Duration.ofMinutes(1),
 						new PeerTls(List.of(keys), List.of(managers.getTrustManagers()), "TLS", new SSLParameters()),
-						List.of("kv-{pid}"));
+						List.of("kv-{pid}"), false);
 			}
 			return (this.protection == Protection.SECRET && this.visitor == Visitor.NODE)
 					? StreamSecurity.ofSecret(SECRET) : StreamSecurity.NONE;

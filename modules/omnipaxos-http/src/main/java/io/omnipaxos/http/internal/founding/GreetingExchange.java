@@ -119,8 +119,7 @@ public final class GreetingExchange {
 			throw new IllegalStateException("A server answers with status %s: %s".formatted(response.statusCode(),
 					StreamRefusedException.describe(response.body())));
 		}
-		if (!this.secrets.isEmpty()
-				&& this.secrets.stream().noneMatch((secret) -> secret.isProven(answer(asked, text), proof))) {
+		if (this.security.checks(proof) && this.secrets.stream().noneMatch((secret) -> secret.isProven(answer(asked, text), proof))) {
 			throw new IllegalStateException("An instance answers that does not know the secret of this one");
 		}
 		return unpack(text);
@@ -149,10 +148,10 @@ public final class GreetingExchange {
 					"Give it an SSL bundle with a key in 'omnipaxos.transport.ssl.bundle', and set"
 							+ " 'server.ssl.client-auth' to 'want' on this node.");
 		}
-		if (this.secrets.isEmpty()) {
+		String proof = Objects.requireNonNullElse(request.header(StreamHandshake.PROOF), "");
+		if (!this.security.checks(proof)) {
 			return null;
 		}
-		String proof = Objects.requireNonNullElse(request.header(StreamHandshake.PROOF), "");
 		return this.secrets.stream()
 			.filter((secret) -> secret.isProven(question(text), proof))
 			.findFirst()

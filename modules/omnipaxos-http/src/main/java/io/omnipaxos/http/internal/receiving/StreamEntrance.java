@@ -32,6 +32,9 @@ public final class StreamEntrance {
 
 	private static final Logger logger = LoggerFactory.getLogger(StreamEntrance.class);
 
+	/** A proxy on this machine makes each of its clients look local, except for these. */
+	private static final List<String> PROXY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
+
 	private final IncomingStreams streams;
 
 	private final StreamSecurity security;
@@ -135,10 +138,15 @@ public final class StreamEntrance {
 		}
 	}
 
+	private @Nullable SecretLock lockFor(PeerRequest request) {
+		return this.security.checks(request.header(StreamHandshake.PROOF)) ? this.secret : null;
+	}
+
 	private SecretLock.@Nullable Opened enter(StreamOpening opening, StreamStep step, PeerRequest request)
 			throws StreamRefusedException {
 		try {
-			return (this.secret != null) ? this.secret.enter(opening, step, request::header) : null;
+			SecretLock lock = lockFor(request);
+			return (lock != null) ? lock.enter(opening, step, request::header) : null;
 		}
 		catch (StreamRefusedException ex) {
 			throw logged(ex, request);
@@ -178,9 +186,11 @@ public final class StreamEntrance {
 	}
 
 	private void checkOrigin(PeerRequest request) throws StreamRefusedException {
-		if (!request.isFromThisMachine() && this.security.takesOnlyFromThisMachine(this.directory.addresses())) {
+		boolean relayed = !this.security.allowsUnauthenticated()
+				&& PROXY_HEADERS.stream().anyMatch((name) -> request.header(name) != null);
+		if ((relayed || !request.isFromThisMachine()) && this.security.takesOnlyFromThisMachine(this.directory.addresses())) {
 			throw logged(new StreamRefusedException(403,
-					"This node has no secret, so it only accepts streams from its own machine",
+					"This node has no secret, so it only accepts streams from its own machine, and none through a proxy",
 					"Set 'omnipaxos.transport.secret' to the same secret on every node, or"
 							+ " 'omnipaxos.transport.ssl.bundle' to the node's certificate."),
 					request);
@@ -190,7 +200,8 @@ public final class StreamEntrance {
 	private SecretLock.@Nullable Question question(StreamOpening opening, PeerRequest request)
 			throws StreamRefusedException {
 		try {
-			return (this.secret != null) ? this.secret.question(opening, request::header) : null;
+			SecretLock lock = lockFor(request);
+			return (lock != null) ? lock.question(opening, request::header) : null;
 		}
 		catch (StreamRefusedException ex) {
 			throw logged(ex, request);
@@ -201,7 +212,7 @@ public final class StreamEntrance {
 		if (this.certificates != null) {
 			try {
 				// The secret is proven in the next step, without which nothing happens.
-				String told = (this.secret != null) ? opening.introduction().address() : "";
+				String told = (lockFor(request) != null) ? opening.introduction().address() : "";
 				this.certificates.check(opening.from(), told, request.certificates());
 			}
 			catch (StreamRefusedException ex) {

@@ -100,6 +100,11 @@ public final class PeerHttp {
 		return this.secrets.isEmpty() ? null : this.secrets.get(0);
 	}
 
+	/** Returns whether an answer has to prove the secret. */
+	boolean checks(StreamAnswer answer) {
+		return this.security.checks(answer.proof());
+	}
+
 	/**
 	 * Checks the certificate of a peer's web server.
 	 * @param peer expected peer

@@ -208,7 +208,7 @@ public final class StreamClient {
 		}
 
 		private void checkProof(StreamAnswer answer) throws StreamRefusedException {
-			if (this.secret == null) {
+			if (this.secret == null || !StreamClient.this.http.checks(answer)) {
 				return;
 			}
 			if (!this.secret.isProven(this.handshake.answer(answer.challenge(), answer.storageId()), answer.proof())
