@@ -24,7 +24,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns of methods with {@code @Durable} in an application without
+ * Refuses methods with {@code @Durable} in an application without
  * {@code omnipaxos-work}. Reflection hides an annotation whose class is missing, so this
  * reads the class files. It is no bean of the node, as such an application may have none.
  */
@@ -77,12 +77,11 @@ final class MissingWorkModuleCheck implements ApplicationListener<ApplicationSta
 		catch (IOException | RuntimeException ex) {
 			logger.debug("Can't read the class file of {}", type.getName(), ex);
 		}
-		for (String method : finder.found) {
-			logger.warn(
-					"@Durable on {}.{} has no effect, because the module omnipaxos-work is missing. The method"
-							+ " runs as an ordinary one, without retries, and does not survive a crash."
-							+ " Remove the exclusion of io.omnipaxos:omnipaxos-work from your build",
-					type.getName(), method);
+		if (!finder.found.isEmpty()) {
+			throw new IllegalStateException(("The @Durable methods %s of %s would run as ordinary ones, which don't"
+					+ " survive a crash, because the module omnipaxos-work is missing. Remove the exclusion of"
+					+ " io.omnipaxos:omnipaxos-work from your build")
+				.formatted(finder.found, type.getName()));
 		}
 	}
 

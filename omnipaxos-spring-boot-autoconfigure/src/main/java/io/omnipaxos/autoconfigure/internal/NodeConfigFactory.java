@@ -49,9 +49,13 @@ public final class NodeConfigFactory {
 	public OmniPaxosConfig create(Surroundings surroundings) {
 		Path file = this.properties.configFile();
 		OmniPaxosConfig config = (file != null) ? fromFile(file) : fromProperties(surroundings);
-		if (this.properties.cluster().discovery() != null) {
-			logger.warn("'{}' is ignored, because this node has a number in '{}'. Remove one of them",
-					ClusterMode.DISCOVERY, (file != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid");
+		String discovery = this.properties.cluster().discovery();
+		// A test gives its nodes IDs, whatever the application's files say.
+		if (StringUtils.hasText(discovery) && !surroundings.isForTests()) {
+			throw new InvalidConfigurationPropertyValueException(ClusterMode.DISCOVERY, discovery,
+					("must not be set together with a node ID in '%s'. If this node has run with both, its logs belong"
+							+ " to that ID, so remove this property")
+						.formatted((file != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid"));
 		}
 		return config;
 	}

@@ -1,5 +1,6 @@
 package io.omnipaxos.spring.internal.leader;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -108,24 +109,27 @@ final class LeaderRoles
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (event.getApplicationContext() instanceof ConfigurableApplicationContext context && context.isActive()
 				&& context.getBeanFactory() != this.beans) {
-			try {
-				if (context.getBeanProvider(LeaderRoles.class).getIfAvailable() == this) {
-					AnnotatedMethod.local(context.getBeanFactory(), OnLeader.class).forEach(LeaderRoles::warnOf);
-				}
-			}
-			catch (BeansException | IllegalStateException ex) {
-				// The class of a bean that is never used may refer to a missing one.
-				logger.warn("Can't tell whether the child context '{}' has @OnLeader methods, which would run on"
-						+ " every node: {}", context.getId(), ex.getMessage());
+			List<AnnotatedMethod> methods = methodsOfChild(context);
+			if (!methods.isEmpty()) {
+				AnnotatedMethod found = methods.getFirst();
+				throw new IllegalStateException(("The @OnLeader method %s.%s would run on every node, because it is in a"
+						+ " child context without auto-configuration. Define the bean '%s' in the parent context")
+					.formatted(found.type().getName(), found.method().getName(), found.bean()));
 			}
 		}
 	}
 
-	private static void warnOf(AnnotatedMethod found) {
-		logger.warn(
-				"The @OnLeader method {}.{} runs on every node, because it is in a child context without"
-						+ " auto-configuration. Define the bean '{}' in the parent context",
-				found.type().getName(), found.method().getName(), found.bean());
+	private List<AnnotatedMethod> methodsOfChild(ConfigurableApplicationContext context) {
+		try {
+			return (context.getBeanProvider(LeaderRoles.class).getIfAvailable() == this)
+					? AnnotatedMethod.local(context.getBeanFactory(), OnLeader.class) : List.of();
+		}
+		catch (BeansException | IllegalStateException ex) {
+			// The class of a bean that is never used may refer to a missing one.
+			logger.warn("Can't tell whether the child context '{}' has @OnLeader methods, which would run on"
+					+ " every node: {}", context.getId(), ex.getMessage());
+			return List.of();
+		}
 	}
 
 	@Override

@@ -11,8 +11,6 @@ import io.omnipaxos.spring.internal.jdbc.GuardedTransactions;
 import io.omnipaxos.work.Steps;
 import io.omnipaxos.work.internal.AdvisedJob;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,8 +31,6 @@ import org.springframework.util.StringUtils;
  */
 record JobTransactions(ConfigurableListableBeanFactory beans) {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobTransactions.class);
-
 	private static final Set<Integer> JOINING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
 			TransactionDefinition.PROPAGATION_MANDATORY);
 
@@ -50,11 +46,8 @@ record JobTransactions(ConfigurableListableBeanFactory beans) {
 		source.setEmbeddedValueResolver(new EmbeddedValueResolver(this.beans));
 		TransactionAttribute declared = source.getTransactionAttribute(job.method(), job.type());
 		if (declared == null) {
-			logger.warn(
-					"The job {} has no transaction, so its changes can commit twice. Spring does not apply the"
-							+ " @Transactional of {} to a method that the class inherits. Annotate the method instead",
-					job.method(), job.type().getName());
-			return UnaryOperator.identity();
+			throw refusal(job, "has no transaction, so its changes could commit twice. Spring does not apply the"
+					+ " @Transactional of a class to a method that it inherits. Annotate the method instead");
 		}
 		if (declared.isReadOnly()) {
 			return UnaryOperator.identity();
