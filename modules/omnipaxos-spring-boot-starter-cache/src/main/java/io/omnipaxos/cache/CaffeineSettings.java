@@ -27,6 +27,12 @@ final class CaffeineSettings {
 
 	private static final String REDIS_EXPIRY = "spring.cache.redis.time-to-live";
 
+	/** A value whose eviction was lost in a crash is stale for at most this long. */
+	private static final Duration USUAL_EXPIRY = Duration.ofMinutes(10);
+
+	/** The limit is a number of values, for each cache. */
+	private static final int USUAL_SIZE = 10_000;
+
 	private static final List<String> OTHER_PROPERTIES = List.of(REDIS_EXPIRY, "spring.cache.redis.cache-null-values",
 			"spring.cache.jcache.config", "spring.cache.jcache.provider", "spring.cache.ehcache.config",
 			"spring.cache.infinispan.config", "spring.cache.couchbase.expiration", "spring.hazelcast.config");
@@ -50,13 +56,15 @@ final class CaffeineSettings {
 		Caffeine<Object, Object> caffeine = (spec != null) ? Caffeine.from(spec) : builders.getIfAvailable();
 		List<String> ignored = forOtherCaches(context);
 		if (caffeine == null) {
-			caffeine = Caffeine.newBuilder();
 			Duration expiry = properties.getRedis().getTimeToLive();
 			if (expiry != null && expiry.toMillis() > 0) {
 				logger.info("Cached values expire after {}, as '{}' says", expiry, REDIS_EXPIRY);
-				caffeine.expireAfterWrite(expiry);
 				ignored.remove(REDIS_EXPIRY);
 			}
+			else {
+				expiry = USUAL_EXPIRY;
+			}
+			caffeine = Caffeine.newBuilder().maximumSize(USUAL_SIZE).expireAfterWrite(expiry);
 		}
 		if (!ignored.isEmpty()) {
 			logger.warn("The cache starter keeps values in Caffeine, so these have no effect on Spring's caches: {}."
