@@ -134,9 +134,10 @@ public final class OmniPaxosAutoConfiguration {
 	@ConditionalOnMissingBean(OmniPaxosNode.class)
 	NodeParts omniPaxosNodeParts(ListableBeanFactory beans, Environment environment, OmniPaxosProperties properties,
 			OmniPaxosConfig config, ClusterFormation formation, ObjectProvider<Transport> transport,
-			ObjectProvider<StorageFactory> storage, ObjectProvider<EntryType<?>> logs, ObjectProvider<StateType<?>> states) {
-		return NodeParts.checked(beans, environment, properties, config, formation, transport.getIfAvailable(),
-				storage, types(logs, states).stream().map(EntryType::name).toList());
+			ObjectProvider<StorageFactory> storage, ObjectProvider<EntryType<?>> logs,
+			ObjectProvider<StateType<?>> states) {
+		return NodeParts.checked(beans, environment, properties, config, formation, transport.getIfAvailable(), storage,
+				types(logs, states).stream().map(EntryType::name).toList());
 	}
 
 	@Bean

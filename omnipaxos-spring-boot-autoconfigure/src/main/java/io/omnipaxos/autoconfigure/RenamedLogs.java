@@ -22,7 +22,9 @@ record RenamedLogs(List<String> named, List<String> givenUp) {
 	 * @throws RenamedLogException if one of them may have had another name
 	 */
 	void check(StorageFactory storage) {
-		List<String> created = this.named.stream().filter((log) -> !log.startsWith(OWN) && !storage.hasLog(log)).toList();
+		List<String> created = this.named.stream()
+			.filter((log) -> !log.startsWith(OWN) && !storage.hasLog(log))
+			.toList();
 		if (created.isEmpty()) {
 			return;
 		}

@@ -112,7 +112,7 @@ class ClusterModeTests {
 			cluster.discovery=127.0.0.1:1,127.0.0.1:2,127.0.0.1:3 cluster.name=shop | random shop Memory
 			cluster.discovery=dns:localhost storage.type=memory                     | random modes Memory
 			cluster.discovery=dns:localhost storage.type=file storage.file.path=DIR | random modes File
-			cluster.discovery=dns:a storage.type=rocksdb storage.rocksdb.path=DIR/a | random modes RocksDb
+			cluster.discovery=dns:localhost storage.type=rocksdb storage.rocksdb.path=DIR/a | random modes RocksDb
 			cluster.discovery=dns:localhost storage.type=file                       | refuses storage.file.path
 			cluster.discovery=dns:localhost storage.type=jdbc                       | refuses storage.type
 			cluster.discovery=dns:localhost cluster.nodes=1,2,3                     | refuses cluster.discovery
@@ -334,11 +334,11 @@ class ClusterModeTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void warnsOfADatabaseInMemoryAndOfAnApplicationWithoutAName(CapturedOutput output) {
+	void anApplicationWithoutANameHasToNameItsLogsInTheDatabase() {
 		Consumer<GenericApplicationContext> noName = TestPropertyValues.of("spring.application.name=")::applyTo;
-		assertThat(outsideOfTheTest("cluster.discovery=database", noName)).isEqualTo("random omnipaxos LocalLogs");
-		assertThat(output).contains("each instance is a separate cluster", "This application has no name");
+		assertThat(outsideOfTheTest("cluster.discovery=database", noName)).isEqualTo("refuses cluster.name");
+		assertThat(outsideOfTheTest("cluster.discovery=database cluster.name=omnipaxos", noName))
+			.isEqualTo("random omnipaxos LocalLogs");
 	}
 
 	@Test

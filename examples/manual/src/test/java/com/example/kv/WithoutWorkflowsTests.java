@@ -36,7 +36,7 @@ class WithoutWorkflowsTests {
 
 	@Test
 	void theStoreRunsWithHealthAndConsole() throws Exception {
-		Process store = start();
+		Process store = start("--spring.main.sources=");
 		try {
 			RestClient http = RestClient.create("http://127.0.0.1:" + portOf(store));
 			await().atMost(Patience.LIMIT)
@@ -51,19 +51,30 @@ class WithoutWorkflowsTests {
 			assertThat(get(http, "/actuator/omnipaxos/console/cluster")).contains("\"cluster\":\"kv\"");
 			assertThat(get(http, "/actuator/omnipaxos/console/inventory")).contains("Application.report");
 			assertThat(contentOf(output())).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
-			await().untilAsserted(() -> assertThat(contentOf(output()))
-				.containsOnlyOnce("Receipts.send has no effect, because the module omnipaxos-work is missing"));
 		}
 		finally {
 			store.destroyForcibly().waitFor();
 		}
 	}
 
-	private Process start() throws IOException, URISyntaxException {
+	@Test
+	void aDurableMethodStopsTheStart() throws Exception {
+		Process store = start("--spring.main.sources=" + Shop.class.getName());
+		try {
+			await().atMost(Patience.LIMIT).until(() -> !store.isAlive());
+			assertThat(contentOf(output())).contains("The @Durable methods [send] of " + Receipts.class.getName());
+		}
+		finally {
+			store.destroyForcibly().waitFor();
+		}
+	}
+
+	private Process start(String sources) throws IOException, URISyntaxException {
 		return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-XX:TieredStopAtLevel=1", "-cp", classPathWithoutWorkflows(), Application.class.getName(),
 				"--spring.config.name=readme", "--server.port=0", "--omnipaxos.server.pid=1",
-				"--omnipaxos.cluster.nodes=1", "--omnipaxos.console.enabled=true",
+				"--omnipaxos.cluster.nodes=1", "--omnipaxos.storage.type=memory", sources,
+				"--omnipaxos.console.enabled=true",
 				"--management.endpoints.web.exposure.include=health,omnipaxos,omnipaxoswork",
 				"--management.endpoint.health.show-components=always")
 			.directory(this.directory.toFile())
@@ -104,8 +115,12 @@ class WithoutWorkflowsTests {
 
 	}
 
+	static class Shop extends Receipts {
+
+	}
+
 	/** Adds a method with a role, as those are checked for {@link Durable @Durable}. */
-	static class Application extends Receipts {
+	static class Application {
 
 		public static void main(String[] args) {
 			new SpringApplicationBuilder(KvApplication.class, Application.class)

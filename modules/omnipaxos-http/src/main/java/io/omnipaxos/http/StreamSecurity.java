@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param allowsUnauthenticated whether a peer that proves no secret is accepted, also
  * through a proxy on this machine. Certificates are still required if there is a key
  */
-public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nullable PeerTls tls,
-		List<String> peerNames, boolean allowsUnauthenticated) {
+public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nullable PeerTls tls, List<String> peerNames,
+		boolean allowsUnauthenticated) {
 
 	private static final int SHORTEST_SECRET = 32;
 
@@ -33,7 +33,8 @@ public record StreamSecurity(List<String> secrets, Duration maxClockSkew, @Nulla
 	 * exception are clusters whose nodes all have loopback addresses, which only accept
 	 * streams from the same machine.
 	 */
-	public static final StreamSecurity NONE = new StreamSecurity(List.of(), Duration.ofMinutes(1), null, List.of(), false);
+	public static final StreamSecurity NONE = new StreamSecurity(List.of(), Duration.ofMinutes(1), null, List.of(),
+			false);
 
 	/**
 	 * Authentication by a shared secret, for clocks that differ by at most a minute.

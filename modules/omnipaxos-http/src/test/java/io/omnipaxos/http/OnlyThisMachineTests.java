@@ -1,6 +1,7 @@
 package io.omnipaxos.http;
 
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -10,6 +11,8 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -39,7 +42,7 @@ class OnlyThisMachineTests {
 			Awaitility.await()
 				.untilAsserted(() -> assertThat(second.transport.connections().get(ONE).detail())
 					.startsWith("refused the stream: status 403, This node has no secret, so it only accepts streams"
-							+ " from its own machine. Set 'omnipaxos.transport.secret' to the same secret on every node"));
+							+ " from its own machine, and none through a proxy. Set 'omnipaxos.transport.secret' to the same secret on every node"));
 
 			assertThat(first.transport.connections().get(second.pid).bytesReceived()).isZero();
 			assertThat(output).containsOnlyOnce("Refused a client at 127.0.0.1. This node has no secret");
@@ -54,6 +57,18 @@ class OnlyThisMachineTests {
 		RecordingHandler one = new RecordingHandler();
 		try (TestNode first = new TestNode(1, TestNode.settings(), ports, OnlyThisMachineTests::reachedByOthers)
 			.start(one); HandMadeStream stream = HandMadeStream.open(first.uri(), HandMadeStream.headers(1))) {
+			assertThat(stream.status()).isEqualTo(403);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Real-IP", "Via" })
+	@Tag("full")
+	void takesNoStreamThatAProxyHasRelayed(String header) throws Exception {
+		Map<String, String> headers = new HashMap<>(HandMadeStream.headers(1));
+		headers.put(header, "for=127.0.0.1");
+		try (TestNode first = new TestNode(1, TestNode.settings(), TestNode.freePorts(1, 2, 3))
+			.start(new RecordingHandler()); HandMadeStream stream = HandMadeStream.open(first.uri(), headers)) {
 			assertThat(stream.status()).isEqualTo(403);
 		}
 	}

@@ -208,8 +208,8 @@ class PeerCertificateTests {
 	@Test
 	void keysAreChangedWhileANodeSearchesForItsCluster() throws IOException {
 		PeerTls right = authority.bundle(keysOfOne);
-		PeerStreams streams = new PeerStreams(new StreamSecurity(List.of(), Duration.ofMinutes(1), right, List.of(), false),
-				Map.of());
+		PeerStreams streams = new PeerStreams(
+				new StreamSecurity(List.of(), Duration.ofMinutes(1), right, List.of(), false), Map.of());
 		URI address = URI.create("https://127.0.0.1:" + this.ports.get(ONE));
 		try (PeerStreamServer server = new PeerStreamServer(streams,
 				new InetSocketAddress(address.getHost(), address.getPort()));
@@ -240,7 +240,8 @@ class PeerCertificateTests {
 
 	private TestNode node(long pid, PeerTls bundle, IntFunction<ConfigurableServletWebServerFactory> server,
 			RecordingHandler handler) {
-		StreamSecurity security = new StreamSecurity(List.of(), Duration.ofMinutes(1), bundle, List.of("kv-{pid}"), false);
+		StreamSecurity security = new StreamSecurity(List.of(), Duration.ofMinutes(1), bundle, List.of("kv-{pid}"),
+				false);
 		return new TestNode(pid, settings(), security, this.ports, server).start(handler);
 	}
 

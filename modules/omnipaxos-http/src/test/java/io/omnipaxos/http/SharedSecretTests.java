@@ -51,6 +51,14 @@ class SharedSecretTests {
 	}
 
 	@Test
+	void theFirstSecretIsSetOneNodeAfterTheOther() {
+		StreamSecurity both = new StreamSecurity(List.of(NEW), Duration.ofMinutes(1), null, List.of(), true);
+		assertThatTheyMeet(both, StreamSecurity.NONE);
+		assertThatTheyMeet(both, both);
+		assertThatTheyMeet(StreamSecurity.ofSecret(NEW), both);
+	}
+
+	@Test
 	void nodesWithDifferentSecretsSayWhyTheyAreNotConnected() {
 		try (TestNode first = node(1, List.of(OLD), this.one); TestNode second = node(2, List.of(NEW), this.two)) {
 			patiently().untilAsserted(() -> assertThat(detail(first, TWO))
@@ -80,8 +88,12 @@ class SharedSecretTests {
 	}
 
 	private void assertThatTheyMeet(List<String> secretsOfOne, List<String> secretsOfTwo) {
+		assertThatTheyMeet(security(secretsOfOne), security(secretsOfTwo));
+	}
+
+	private void assertThatTheyMeet(StreamSecurity ofOne, StreamSecurity ofTwo) {
 		int before = this.one.connected().size();
-		try (TestNode first = node(1, secretsOfOne, this.one); TestNode second = node(2, secretsOfTwo, this.two)) {
+		try (TestNode first = node(1, ofOne, this.one); TestNode second = node(2, ofTwo, this.two)) {
 			patiently().untilAsserted(() -> assertThat(this.one.connected()).hasSize(before + 1));
 			patiently().untilAsserted(() -> assertThat(this.two.connected()).hasSize(before + 1));
 			first.transport.send(TestNode.LOG, List.of(first.to(2, before + 1)));
@@ -92,7 +104,14 @@ class SharedSecretTests {
 	}
 
 	private TestNode node(long pid, List<String> secrets, RecordingHandler handler) {
-		StreamSecurity security = new StreamSecurity(secrets, Duration.ofMinutes(1), null, List.of(), false);
+		return node(pid, security(secrets), handler);
+	}
+
+	private static StreamSecurity security(List<String> secrets) {
+		return new StreamSecurity(secrets, Duration.ofMinutes(1), null, List.of(), false);
+	}
+
+	private TestNode node(long pid, StreamSecurity security, RecordingHandler handler) {
 		return new TestNode(pid, TestNode.settings(), security, this.ports, TestNode::tomcat).start(handler);
 	}
 

@@ -37,11 +37,12 @@ class TomcatSocketTests {
 	void soDoesAReaderWithTls(@TempDir Path directory) throws Exception {
 		TestAuthority authority = new TestAuthority(directory, "authority");
 		Path keys = authority.issue("kv");
-		check(new StreamSecurity(List.of(), Duration.ofMinutes(1), authority.bundle(keys), List.of("kv"), false), (port) -> {
-			TomcatServletWebServerFactory tomcat = TestNode.tomcat(port);
-			tomcat.setSsl(authority.server(keys));
-			return tomcat;
-		});
+		check(new StreamSecurity(List.of(), Duration.ofMinutes(1), authority.bundle(keys), List.of("kv"), false),
+				(port) -> {
+					TomcatServletWebServerFactory tomcat = TestNode.tomcat(port);
+					tomcat.setSsl(authority.server(keys));
+					return tomcat;
+				});
 	}
 
 	private static void check(StreamSecurity security, IntFunction<ConfigurableServletWebServerFactory> servers) {

@@ -123,9 +123,19 @@ class OmniPaxosCacheAutoConfigurationTests {
 
 	@Test
 	void cachesOfAnnotationsExistAtTheStartAndAreNamedIfUnlimited(CapturedOutput output) {
-		this.runner.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames())
-			.containsOnly("offers", "prices"));
+		this.runner.withPropertyValues("spring.cache.caffeine.spec=recordStats")
+			.run((context) -> assertThat(context.getBean(CacheManager.class).getCacheNames()).containsOnly("offers",
+					"prices"));
 		assertThat(output).contains("The caches [offers, prices] have no expiry");
+	}
+
+	@Test
+	void cachesAreBoundedByDefault() {
+		this.runner.run((context) -> {
+			var policy = prices(context).getNativeCache().policy();
+			assertThat(policy.expireAfterWrite().orElseThrow().getExpiresAfter()).hasMinutes(10);
+			assertThat(policy.eviction().orElseThrow().getMaximum()).isEqualTo(10_000);
+		});
 	}
 
 	@Test

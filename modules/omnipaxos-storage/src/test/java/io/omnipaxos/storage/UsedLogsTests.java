@@ -39,7 +39,8 @@ class UsedLogsTests {
 		}
 		try (StorageFactory factory = kind.open(place)) {
 			assertThat(factory.usedLogs()).containsExactly("orders");
-			assertThat(List.of("empty", "orders", "new")).filteredOn(factory::hasLog).containsExactly("empty", "orders");
+			assertThat(List.of("empty", "orders", "new")).filteredOn(factory::hasLog)
+				.containsExactly("empty", "orders");
 		}
 	}
 

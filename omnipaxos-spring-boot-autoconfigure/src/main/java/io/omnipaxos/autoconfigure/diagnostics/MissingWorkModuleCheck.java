@@ -24,9 +24,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.util.ClassUtils;
 
 /**
- * Refuses methods with {@code @Durable} in an application without
- * {@code omnipaxos-work}. Reflection hides an annotation whose class is missing, so this
- * reads the class files. It is no bean of the node, as such an application may have none.
+ * Refuses methods with {@code @Durable} in an application without {@code omnipaxos-work}.
+ * Reflection hides an annotation whose class is missing, so this reads the class files.
+ * It is no bean of the node, as such an application may have none.
  */
 final class MissingWorkModuleCheck implements ApplicationListener<ApplicationStartedEvent> {
 

@@ -81,8 +81,8 @@ final class NetworkFormation implements ClusterFormation {
 
 	@Override
 	public void start(OmniPaxosNode node) {
-		ClusterFormation.awaitStart(
-				this.transport.get().find(node, this.discovery, this.properties.foundersOrVoters(), this.properties.voters()));
+		ClusterFormation.awaitStart(this.transport.get()
+			.find(node, this.discovery, this.properties.foundersOrVoters(), this.properties.voters()));
 	}
 
 	@Override

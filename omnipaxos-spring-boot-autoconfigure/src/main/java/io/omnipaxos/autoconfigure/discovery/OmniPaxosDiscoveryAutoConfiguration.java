@@ -70,10 +70,10 @@ public final class OmniPaxosDiscoveryAutoConfiguration {
 					(properties.configFile() != null) ? "omnipaxos.config-file" : "omnipaxos.server.pid");
 			return new TestFormation(properties.cluster().name(), fixed, MemoryStorages.create(maxBytes));
 		}
+		SharedDirectory directory = SharedDirectory.of(ApplicationName.DIRECTORIES, name, properties.cluster().name());
 		if (!environment.containsProperty("omnipaxos.cluster.name")) {
 			RenamedApplication.check(name.directory());
 		}
-		SharedDirectory directory = SharedDirectory.of(ApplicationName.DIRECTORIES, name, properties.cluster().name());
 		return DirectoryFormation.in(directory, name.cluster(), maxBytes);
 	}
 

@@ -26,7 +26,11 @@ final class RenamedApplication {
 		if (folders == null || hasLogs(own)) {
 			return;
 		}
-		List<Path> others = Stream.of(folders).sorted().map(own::resolveSibling).filter(RenamedApplication::hasLogs).toList();
+		List<Path> others = Stream.of(folders)
+			.sorted()
+			.map(own::resolveSibling)
+			.filter(RenamedApplication::hasLogs)
+			.toList();
 		if (!others.isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
 					("must be set to start with empty logs, such as to '%s', because there are logs in %s. If they are"

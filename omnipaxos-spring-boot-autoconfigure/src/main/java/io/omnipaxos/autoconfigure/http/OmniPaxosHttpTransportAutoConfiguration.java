@@ -63,9 +63,11 @@ public final class OmniPaxosHttpTransportAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(value = { StreamSecurity.class, Transport.class }, ignored = HttpTransport.class)
 	StreamSecurity omniPaxosTransportSecurity(OmniPaxosConfig config, OmniPaxosProperties properties,
-			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles, Environment environment, ObjectProvider<ClusterFormation> formation) {
-		StreamSecurity security = new TransportSecurityFactory(transport, bundles.getIfAvailable())
-			.create(StreamsOfProperties.peers(config, properties), formation.stream().anyMatch(ClusterFormation::looksBeyondThisMachine));
+			OmniPaxosTransportProperties transport, ObjectProvider<SslBundles> bundles, Environment environment,
+			ObjectProvider<ClusterFormation> formation) {
+		StreamSecurity security = new TransportSecurityFactory(transport, bundles.getIfAvailable()).create(
+				StreamsOfProperties.peers(config, properties),
+				formation.stream().anyMatch(ClusterFormation::looksBeyondThisMachine));
 		if (transport.port() == null) {
 			TransportSecurityFactory.warnIfNotAsked(security, environment);
 		}

@@ -19,7 +19,9 @@ import org.springframework.util.unit.DataSize;
  * connections from peers that don't know it.
  * @param secondSecret Another secret that this node accepts from peers while you change
  * the secret.
- * @param allowUnauthenticated Whether this node accepts peers that prove no secret. Set it if a service mesh authenticates them, or while a running cluster gets its first secret.
+ * @param allowUnauthenticated Whether this node accepts peers that prove no secret. Set
+ * it if a service mesh authenticates them, or while a running cluster gets its first
+ * secret.
  * @param maxClockSkew Maximum difference between the clocks of two nodes if a secret is
  * set.
  * @param ssl How connections to peers are made with TLS.
@@ -39,11 +41,12 @@ import org.springframework.util.unit.DataSize;
  */
 @ConfigurationProperties("omnipaxos.transport")
 record OmniPaxosTransportProperties(@Nullable String secret, @Nullable String secondSecret,
-		@DefaultValue("false") boolean allowUnauthenticated, @DefaultValue("1m") Duration maxClockSkew, @DefaultValue Ssl ssl,
-		@DefaultValue("/omnipaxos/stream") String path, @DefaultValue("32MB") DataSize maxFrameSize,
-		@DefaultValue("64MB") DataSize maxQueued, @DefaultValue("2s") Duration connectTimeout,
-		@DefaultValue("2s") Duration answerTimeout, @DefaultValue("5s") Duration silenceTimeout,
-		@DefaultValue Reconnect reconnect, @DefaultValue("1s") Duration closeTimeout, @Nullable Integer port) {
+		@DefaultValue("false") boolean allowUnauthenticated, @DefaultValue("1m") Duration maxClockSkew,
+		@DefaultValue Ssl ssl, @DefaultValue("/omnipaxos/stream") String path,
+		@DefaultValue("32MB") DataSize maxFrameSize, @DefaultValue("64MB") DataSize maxQueued,
+		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("2s") Duration answerTimeout,
+		@DefaultValue("5s") Duration silenceTimeout, @DefaultValue Reconnect reconnect,
+		@DefaultValue("1s") Duration closeTimeout, @Nullable Integer port) {
 
 	private static final String HIDDEN = "******";
 

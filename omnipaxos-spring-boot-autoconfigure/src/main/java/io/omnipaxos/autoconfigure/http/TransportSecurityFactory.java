@@ -48,7 +48,8 @@ final class TransportSecurityFactory {
 		String name = this.properties.ssl().bundle();
 		SslBundle bundle = (name != null) ? bundle(name) : null;
 		StreamSecurity security = new StreamSecurity(this.properties.secrets(), this.properties.maxClockSkew(),
-				(bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames(), this.properties.allowUnauthenticated());
+				(bundle != null) ? tls(bundle) : null, this.properties.ssl().peerNames(),
+				this.properties.allowUnauthenticated());
 		if (name != null) {
 			check(security, name, peers);
 		}

@@ -260,7 +260,9 @@ public record OmniPaxosProperties(@Nullable Path configFile, @DefaultValue Clust
 	 * snapshotter, and of every replicated state. By default, only states take snapshots,
 	 * depending on their size.
 	 * @param memory Logs in memory.
-	 * @param givenUp IDs of old storages, and names of old logs, whose data the application does not need. Without an entry here, nothing starts empty next to them.
+	 * @param givenUp IDs of old storages, and names of old logs, whose data the
+	 * application does not need. Without an entry here, nothing starts empty next to
+	 * them.
 	 * @param snapshotBySize Whether a log that has a snapshotter takes a snapshot
 	 * whenever its new entries are as large as the previous one. A small snapshot waits
 	 * for 10,000 entries, or for the number in snapshot-every.

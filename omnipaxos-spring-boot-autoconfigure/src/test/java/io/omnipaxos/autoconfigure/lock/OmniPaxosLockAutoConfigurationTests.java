@@ -126,16 +126,13 @@ class OmniPaxosLockAutoConfigurationTests {
 		});
 	}
 
-	/** Of its two ancestors, only one warns. */
 	@Test
-	void methodsOfAChildWithoutAutoConfigurationAreNamedInAWarning(CapturedOutput output) {
+	void methodsOfAChildWithoutAutoConfigurationAreRefused() {
 		this.contextRunner.withUserConfiguration(Billing.class).run((root) -> configuredChildOf(root).run((parent) -> {
-			assertThat(output).doesNotContain("every node");
-
 			new ApplicationContextRunner().withParent(parent)
 				.withBean("monthly", Billing.class)
-				.run((child) -> assertThat(child).hasNotFailed());
-			assertThat(output).containsOnlyOnce("Billing.bill runs on every node").contains("'monthly'");
+				.run((child) -> assertThat(child).getFailure()
+					.hasMessageContainingAll("Billing.bill would run on every node", "'monthly'"));
 		}));
 	}
 

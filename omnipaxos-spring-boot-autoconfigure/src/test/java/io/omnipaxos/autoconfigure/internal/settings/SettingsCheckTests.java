@@ -1,8 +1,5 @@
 package io.omnipaxos.autoconfigure.internal.settings;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -15,7 +12,6 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -101,18 +97,7 @@ class SettingsCheckTests {
 	}
 
 	@Test
-	void aDiscoveryThatLosesToAnotherChoiceIsNamed(@TempDir Path directory, CapturedOutput output) throws IOException {
-		Path file = Files.writeString(directory.resolve("node.toml"), """
-				[cluster_config]
-				configuration_id = 1
-				nodes = [1]
-				[server_config]
-				pid = 1
-				""");
-		this.application.withPropertyValues("omnipaxos.config-file=" + file, "omnipaxos.cluster.discovery=dns:app")
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("is ignored, because this node has a number in 'omnipaxos.config-file'");
-
+	void aDiscoveryThatLosesToAnotherChoiceIsNamed(CapturedOutput output) {
 		check(ClusterMode.NETWORK, "omnipaxos.cluster.discovery=database");
 		assertThat(output).contains("not in the database", "a bean of type Discovery");
 	}

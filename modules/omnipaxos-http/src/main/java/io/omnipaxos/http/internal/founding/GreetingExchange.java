@@ -119,7 +119,8 @@ public final class GreetingExchange {
 			throw new IllegalStateException("A server answers with status %s: %s".formatted(response.statusCode(),
 					StreamRefusedException.describe(response.body())));
 		}
-		if (this.security.checks(proof) && this.secrets.stream().noneMatch((secret) -> secret.isProven(answer(asked, text), proof))) {
+		if (this.security.checks(proof)
+				&& this.secrets.stream().noneMatch((secret) -> secret.isProven(answer(asked, text), proof))) {
 			throw new IllegalStateException("An instance answers that does not know the secret of this one");
 		}
 		return unpack(text);

@@ -188,7 +188,8 @@ public final class StreamEntrance {
 	private void checkOrigin(PeerRequest request) throws StreamRefusedException {
 		boolean relayed = !this.security.allowsUnauthenticated()
 				&& PROXY_HEADERS.stream().anyMatch((name) -> request.header(name) != null);
-		if ((relayed || !request.isFromThisMachine()) && this.security.takesOnlyFromThisMachine(this.directory.addresses())) {
+		if ((relayed || !request.isFromThisMachine())
+				&& this.security.takesOnlyFromThisMachine(this.directory.addresses())) {
 			throw logged(new StreamRefusedException(403,
 					"This node has no secret, so it only accepts streams from its own machine, and none through a proxy",
 					"Set 'omnipaxos.transport.secret' to the same secret on every node, or"

@@ -57,7 +57,8 @@ class SecretLockTests {
 
 	@BeforeEach
 	void startNode() {
-		StreamSecurity security = new StreamSecurity(List.of(SECRET, SECOND), Duration.ofMinutes(1), null, List.of(), false);
+		StreamSecurity security = new StreamSecurity(List.of(SECRET, SECOND), Duration.ofMinutes(1), null, List.of(),
+				false);
 		this.node = new TestNode(1, TestNode.settings(), security, TestNode.freePorts(1, 2, 3), TOMCAT);
 		this.node.start(this.handler);
 	}

@@ -112,9 +112,10 @@ final class LeaderRoles
 			List<AnnotatedMethod> methods = methodsOfChild(context);
 			if (!methods.isEmpty()) {
 				AnnotatedMethod found = methods.getFirst();
-				throw new IllegalStateException(("The @OnLeader method %s.%s would run on every node, because it is in a"
-						+ " child context without auto-configuration. Define the bean '%s' in the parent context")
-					.formatted(found.type().getName(), found.method().getName(), found.bean()));
+				throw new IllegalStateException(
+						("The @OnLeader method %s.%s would run on every node, because it is in a"
+								+ " child context without auto-configuration. Define the bean '%s' in the parent context")
+							.formatted(found.type().getName(), found.method().getName(), found.bean()));
 			}
 		}
 	}

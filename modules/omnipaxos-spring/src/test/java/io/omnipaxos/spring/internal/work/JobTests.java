@@ -61,6 +61,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -210,11 +211,9 @@ class JobTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void aJobThatTheTransactionOfItsSubclassDoesNotCoverGetsAWarning(CapturedOutput output) {
-		start(Uncovered.class);
-
-		assertThat(output).contains("tick() has no transaction");
+	void aJobThatTheTransactionOfItsSubclassDoesNotCoverIsRefused() {
+		assertThatException().isThrownBy(() -> start(Uncovered.class))
+			.withMessageContainingAll("tick", "has no transaction");
 	}
 
 	@Test
