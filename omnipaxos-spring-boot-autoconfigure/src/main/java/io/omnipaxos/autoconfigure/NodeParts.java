@@ -8,7 +8,7 @@ import io.omnipaxos.autoconfigure.internal.ClusterMode;
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
-import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage.Type;
+import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -53,7 +53,7 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 		else {
 			check.accept(storage);
 		}
-		if (properties.storage().type() != Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
+		if (properties.storage().type() != Storage.Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
 			refuseMemory(formation.safety(storage), environment);
 		}
 		return new NodeParts(transport, storage);
