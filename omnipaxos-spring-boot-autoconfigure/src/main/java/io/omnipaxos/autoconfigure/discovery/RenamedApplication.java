@@ -34,8 +34,8 @@ final class RenamedApplication {
 		if (!others.isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
 					("must be set to start with empty logs, such as to '%s', because there are logs in %s. If they are"
-							+ " those of this application under its previous name, stop its instances, and rename that"
-							+ " directory to %s instead")
+							+ " those of this application under its previous name, stop its instances, and move the"
+							+ " directory 'log' from there into %s instead")
 						.formatted(own.getFileName(), others, own));
 		}
 	}

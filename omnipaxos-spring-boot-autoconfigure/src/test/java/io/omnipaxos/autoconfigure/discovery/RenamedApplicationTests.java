@@ -25,7 +25,7 @@ class RenamedApplicationTests {
 		Files.createDirectories(this.directory.resolve("com.example/log"));
 		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
 			.isThrownBy(() -> RenamedApplication.check(own))
-			.withMessageContainingAll("com.example", "rename that directory to " + own);
+			.withMessageContainingAll("com.example", "move the directory 'log' from there into " + own);
 
 		Files.createDirectory(own.resolve("log"));
 		assertThatNoException().isThrownBy(() -> RenamedApplication.check(own));
