@@ -309,7 +309,7 @@ class ClusterModeTests {
 		JdbcSharedStorage tables = new JdbcSharedStorage(database, cluster);
 		tables.createTables();
 		tables.begin(1);
-		tables.register(List.of(new SharedLog("orders", 1, null, null)));
+		tables.register(List.of(new SharedLog("string", 1, null, null)));
 		tables.append(List.of(new Append(Anchor.origin(1), 7, List.of())));
 		return tables;
 	}

@@ -11,8 +11,11 @@ import javax.sql.DataSource;
 
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
+import io.omnipaxos.core.storage.StorageFactory;
+import io.omnipaxos.storage.jdbc.JdbcStorageFactory;
 import io.omnipaxos.test.internal.Patience;
 import jakarta.servlet.ServletContext;
 import org.junit.jupiter.api.Tag;
@@ -52,6 +55,10 @@ class FirstStartTests {
 	private final WebApplicationContextRunner withJdbc = this.application
 		.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class));
 
+	private final WebApplicationContextRunner deployed = this.application
+		.withInitializer((context) -> context.getBeanFactory()
+			.registerSingleton(Surroundings.class.getName(), Surroundings.MACHINE));
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			storage.type=h2        | the type is 'jdbc'
@@ -80,17 +87,17 @@ class FirstStartTests {
 	}
 
 	@Test
-	void aUrlWithoutTheStarterForJdbcNamesIt(CapturedOutput output) {
-		this.application.withPropertyValues("spring.datasource.url=jdbc:h2:./data/kv")
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("has no effect without the dependency spring-boot-starter-jdbc");
+	void aUrlWithoutTheStarterForJdbcNamesIt() {
+		this.deployed.withPropertyValues("spring.datasource.url=jdbc:h2:./data/kv")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("has no effect without the dependency spring-boot-starter-jdbc"));
 	}
 
 	@Test
-	void aDataSourceOfTheApplicationMayNeedTheWebServer(CapturedOutput output) {
+	void aDataSourceOfTheApplicationMayNeedTheWebServer() {
 		this.application.withUserConfiguration(FromTheServer.class)
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("a database that is not in memory").doesNotContain("Add a data source");
+			.run((context) -> assertThat(context).getBean(StorageFactory.class).isInstanceOf(JdbcStorageFactory.class));
 	}
 
 	@Test

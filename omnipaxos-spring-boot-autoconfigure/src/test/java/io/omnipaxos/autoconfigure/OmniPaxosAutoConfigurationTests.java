@@ -10,6 +10,7 @@ import javax.sql.DataSource;
 import io.omnipaxos.autoconfigure.event.OmniPaxosEventAutoConfiguration;
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
+import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosJdbcStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.log.OmniPaxosLogAutoConfiguration;
 import io.omnipaxos.core.ServerConfig;
@@ -35,7 +36,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,21 +59,28 @@ class OmniPaxosAutoConfigurationTests {
 	}
 
 	@Test
-	void keepsTheLogsInMemoryByDefault() {
+	void aTestKeepsTheLogsInMemoryByDefault() {
 		this.alone.run((context) -> assertThat(context).hasSingleBean(OmniPaxosNode.class)
 			.getBean(StorageFactory.class)
 			.isInstanceOf(MemoryStorageFactory.class));
 	}
 
 	@Test
-	void saysWhatToDoInsteadOfKeepingTheLogsInMemory(CapturedOutput output) {
-		ApplicationContextRunner several = this.alone.withPropertyValues("omnipaxos.cluster.nodes=1,2,3")
+	void saysWhatToDoInsteadOfKeepingTheLogsInMemory() {
+		ApplicationContextRunner several = this.alone
+			.withInitializer((context) -> context.getBeanFactory()
+				.registerSingleton(Surroundings.class.getName(), Surroundings.MACHINE))
+			.withPropertyValues("omnipaxos.cluster.nodes=1,2,3")
 			.withBean(Transport.class, () -> new LocalNetwork().transport());
-		several.run((context) -> assertThat(output).contains("Add a data source, or set 'omnipaxos.storage.type'"));
+		several.run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.hasMessageContaining("add a data source, or set 'omnipaxos.storage.type'"));
 		several.withBean("orders", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
 			.withBean("logs", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
-			.run((context) -> assertThat(output).contains("There are several data sources, [orders, logs]",
-					"Annotate the one for the logs with @OmniPaxosDataSource"));
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("there are several data sources, [orders, logs]",
+						"Annotate the one for the logs with @OmniPaxosDataSource"));
 	}
 
 	@Test

@@ -66,7 +66,7 @@ class OmniPaxosPropertiesTests {
 	void readsWhatIsTypedWithBlanks(String nodes) {
 		this.webContextRunner
 			.withPropertyValues("omnipaxos.cluster.nodes=" + nodes, "omnipaxos.peer-address= http://kv-{pid}:8080 ",
-					"omnipaxos.election-timeout=700ms ")
+					"omnipaxos.election-timeout=700ms ", "omnipaxos.transport.allow-unauthenticated=true")
 			.run((context) -> {
 				OmniPaxosProperties read = context.getBean(OmniPaxosProperties.class);
 				assertThat(read.cluster().nodes()).containsExactly(1L, 2L, 3L);
@@ -151,7 +151,7 @@ class OmniPaxosPropertiesTests {
 		this.webContextRunner
 			.withPropertyValues("omnipaxos.server.pid=${HOST_OF_TEST}", "HOST_OF_TEST=" + name,
 					"omnipaxos.cluster.nodes=1,2,3", "omnipaxos.peer-address=http://kv-{pid}.kv:8080",
-					"omnipaxos.peers.3=http://elsewhere:8080")
+					"omnipaxos.peers.3=http://elsewhere:8080", "omnipaxos.transport.allow-unauthenticated=true")
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				OmniPaxosProperties properties = context.getBean(OmniPaxosProperties.class);

@@ -185,6 +185,9 @@ class SecurityTableTests {
 			settings.add("omnipaxos.peers.%s=%s://kv-%s:8443".formatted(pid, protection.scheme(), pid));
 		}
 		settings.addAll(more);
+		if (protection == Protection.NOTHING || protection == Protection.SPRING_SECURITY) {
+			settings.add("omnipaxos.transport.allow-unauthenticated=true");
+		}
 		boolean secured = protection == Protection.SPRING_SECURITY;
 		List<Class<?>> left = new ArrayList<>(List.of(JettyServletWebServerAutoConfiguration.class));
 		left.addAll(secured ? List.of() : SPRING_SECURITY);

@@ -68,7 +68,8 @@ class LockedDownApplicationTests {
 
 	@Test
 	void withoutASecretThePathOfThePeersIsLockedLikeEveryOther() throws Exception {
-		try (ConfigurableApplicationContext application = run("http://kv-2:8080")) {
+		try (ConfigurableApplicationContext application = run("http://kv-2:8080",
+				"omnipaxos.transport.allow-unauthenticated=true")) {
 			assertThatSecurityKeepsOut(ask(application, PATH));
 		}
 	}
