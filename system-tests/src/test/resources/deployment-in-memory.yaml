@@ -73,6 +73,8 @@ spec:
           env:
             - name: OMNIPAXOS_CLUSTER_DISCOVERY
               value: "dns:shop-peers"
+            - name: OMNIPAXOS_STORAGE_TYPE
+              value: memory
             # As many as the replicas: then there is one cluster, even if all start at once.
             - name: OMNIPAXOS_CLUSTER_FOUNDERS
               value: "5"

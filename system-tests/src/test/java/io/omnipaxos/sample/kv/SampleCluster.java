@@ -9,13 +9,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.omnipaxos.playground.network.Links;
-import io.omnipaxos.sample.network.NamespaceLinks;
 import io.omnipaxos.playground.network.ProxyLinks;
+import io.omnipaxos.sample.network.NamespaceLinks;
 import io.omnipaxos.test.FreePorts;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,9 @@ class SampleCluster implements AutoCloseable {
 	 */
 	static SampleCluster separate(String name, int size, String... settings) {
 		List<Integer> ports = FreePorts.take(size);
-		return linked(name, ports, new NamespaceLinks(ports), SampleNode.FRAGILE, settings);
+		return linked(name, ports, new NamespaceLinks(ports), SampleNode.FRAGILE,
+				Stream.concat(Stream.of("--omnipaxos.transport.secret=" + UUID.randomUUID()), Stream.of(settings))
+					.toArray(String[]::new));
 	}
 
 	private static SampleCluster linked(String name, List<Integer> ports, Links links, List<String> program,

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.omnipaxos.test.FreePorts;
 import io.omnipaxos.test.internal.DatabaseServer;
@@ -316,9 +315,12 @@ class MovingIT {
 
 	private Shop onNetwork(int instance, int addresses, String... settings) throws IOException {
 		String all = IntStream.range(0, addresses).mapToObj(this::address).collect(Collectors.joining(","));
-		return start(instance,
-				Stream.concat(Stream.of("omnipaxos.cluster.discovery=" + all, SECRET), Stream.of(settings))
-					.toArray(String[]::new));
+		List<String> own = new ArrayList<>(List.of(settings));
+		if (own.stream().noneMatch((setting) -> setting.startsWith("omnipaxos.storage.type="))) {
+			own.add("omnipaxos.storage.type=memory");
+		}
+		own.addAll(List.of("omnipaxos.cluster.discovery=" + all, SECRET));
+		return start(instance, own.toArray(String[]::new));
 	}
 
 	private Shop withNodeId(int instance, int configurationId) throws IOException {

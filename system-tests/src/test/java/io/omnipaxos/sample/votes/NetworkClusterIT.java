@@ -42,7 +42,8 @@ class NetworkClusterIT {
 		String all = this.ports.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(","));
 		try {
 			return new VotesProcess(this.directory, "--server.port=" + this.ports.get(instance),
-					"--omnipaxos.cluster.discovery=" + all, "--omnipaxos.cluster.replace-after=2s");
+					"--omnipaxos.cluster.discovery=" + all, "--omnipaxos.cluster.replace-after=2s",
+					"--omnipaxos.storage.type=memory");
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);
@@ -60,7 +61,8 @@ class NetworkClusterIT {
 		assertThat(numbered.vote("tea")).isOne();
 
 		VotesProcess joining = new VotesProcess(this.directory, secret, "--server.port=" + this.ports.get(1),
-				"--omnipaxos.cluster.discovery=%s,127.0.0.1:%s".formatted(address, this.ports.get(1)));
+				"--omnipaxos.cluster.discovery=%s,127.0.0.1:%s".formatted(address, this.ports.get(1)),
+				"--omnipaxos.storage.type=memory");
 		this.running.add(joining);
 
 		assertThat(joining.vote("tea")).isEqualTo(2);
