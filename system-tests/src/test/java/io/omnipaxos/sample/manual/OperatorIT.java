@@ -49,7 +49,7 @@ class OperatorIT {
 			.flatMap((page) -> Manual.typed(Reader.OPERATOR, page).stream())
 			.toList();
 		assertThat(commands).hasSize(4);
-		String start = commands.get(0).text();
+		String start = commands.get(0).text() + " --omnipaxos.transport.secret=" + SECRET;
 		for (int pid = 1; pid <= MOST_NODES; pid++) {
 			host(pid).type(start.replace("server.pid=4", "server.pid=" + pid));
 		}
