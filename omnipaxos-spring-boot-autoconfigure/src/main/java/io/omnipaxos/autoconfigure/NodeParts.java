@@ -1,7 +1,6 @@
 package io.omnipaxos.autoconfigure;
 
 import java.util.List;
-import java.util.function.Consumer;
 
 import io.omnipaxos.autoconfigure.internal.ClusterFormation;
 import io.omnipaxos.autoconfigure.internal.ClusterMode;
@@ -9,6 +8,7 @@ import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.MissingTransportException;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties;
 import io.omnipaxos.autoconfigure.internal.OmniPaxosProperties.Storage;
+import io.omnipaxos.autoconfigure.internal.StorageChecks;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.core.model.NodeId;
 import io.omnipaxos.core.storage.MemoryStorageFactory;
@@ -21,7 +21,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /**
  * The transport and the storage of a node, which fit its settings.
@@ -42,16 +41,17 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 		if (storage == null) {
 			throw new StorageAdvice(beans, environment).unavailableType();
 		}
-		Consumer<StorageFactory> check = (stored) -> {
-			new FormerStorages(beans, environment, properties, formation, stored).check(config.server().pid());
-			new RenamedLogs(logs, properties.storage().givenUp()).check(stored);
-		};
+		StorageChecks checks = new StorageChecks(
+				(stored) -> new FormerStorages(beans, environment, properties, formation, stored)
+					.check(config.server().pid()),
+				new RenamedLogs(logs, properties.storage().givenUp())::check);
 		// An instance that follows the writer of a directory only gets its storage later.
 		if (beans.getBean(ClusterMode.class) == ClusterMode.DIRECTORY && storage instanceof MemoryStorageFactory) {
-			formation.checkBeforeTakeOver(check);
+			formation.checkBeforeTakeOver(checks);
 		}
 		else {
-			check.accept(storage);
+			checks.place().accept(storage);
+			checks.names().accept(storage);
 		}
 		if (properties.storage().type() != Storage.Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
 			refuseMemory(formation.safety(storage), environment);
@@ -63,8 +63,8 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 		if (safety.remedy() != null) {
 			throw new InvalidConfigurationPropertyValueException(StorageAdvice.TYPE,
 					environment.getProperty(StorageAdvice.TYPE),
-					"must be 'memory' if the data may be lost, because they would be %s. Otherwise, keep them: %s"
-						.formatted(safety.place(), StringUtils.uncapitalize(safety.remedy())));
+					"does not ask for memory, but the data would be %s. %s. If the data may be lost, set '%s' to 'memory'"
+						.formatted(safety.place(), safety.remedy(), StorageAdvice.TYPE));
 		}
 	}
 

@@ -74,12 +74,12 @@ class OmniPaxosAutoConfigurationTests {
 			.withBean(Transport.class, () -> new LocalNetwork().transport());
 		several.run((context) -> assertThat(context).getFailure()
 			.rootCause()
-			.hasMessageContaining("add a data source, or set 'omnipaxos.storage.type'"));
+			.hasMessageContaining("Add a data source, or set 'omnipaxos.storage.type'"));
 		several.withBean("orders", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
 			.withBean("logs", DataSource.class, OmniPaxosAutoConfigurationTests::h2)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContainingAll("there are several data sources, [orders, logs]",
+				.hasMessageContainingAll("There are several data sources, [orders, logs]",
 						"Annotate the one for the logs with @OmniPaxosDataSource"));
 	}
 

@@ -1,11 +1,14 @@
 package io.omnipaxos.autoconfigure;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import io.omnipaxos.autoconfigure.discovery.OmniPaxosDiscoveryAutoConfiguration;
 import io.omnipaxos.autoconfigure.discovery.OmniPaxosNetworkAutoConfiguration;
 import io.omnipaxos.autoconfigure.file.OmniPaxosFileStorageAutoConfiguration;
 import io.omnipaxos.autoconfigure.http.OmniPaxosHttpTransportAutoConfiguration;
+import io.omnipaxos.autoconfigure.internal.ApplicationName;
 import io.omnipaxos.autoconfigure.internal.RenamedLogException;
 import io.omnipaxos.autoconfigure.internal.Surroundings;
 import io.omnipaxos.autoconfigure.jdbc.OmniPaxosDatabaseAutoConfiguration;
@@ -15,7 +18,11 @@ import io.omnipaxos.autoconfigure.rocksdb.OmniPaxosRocksDbStorageAutoConfigurati
 import io.omnipaxos.node.EntryType;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.node.ReplicatedLog;
+import io.omnipaxos.node.Transport;
+import io.omnipaxos.node.Transport.PeerConnection;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,10 +32,14 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.LifecycleProcessor;
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 
 /** A deployment that would lose data, or let strangers in, is refused with a way out. */
@@ -81,6 +92,27 @@ class SafeStartTests {
 		release(settings, "orders").run((context) -> assertThat(append(context, "orders")).isOne());
 	}
 
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aRenamedLogDoesNotTakeOverADirectory(CapturedOutput output) throws IOException {
+		String settings = "cluster.discovery=directory cluster.name=renamed-log";
+		try {
+			release(settings, "orders").run((writer) -> {
+				append(writer, "orders");
+				release(settings, "purchases").run((renamed) -> {
+					Transport streams = renamed.getBean(Transport.class);
+					await().until(() -> streams.connections().values().stream().anyMatch(PeerConnection::connected));
+					writer.close();
+					await().untilAsserted(() -> assertThat(output).contains("can't take over", "has data in [orders]"));
+				});
+			});
+			release(settings, "orders").run((context) -> assertThat(append(context, "orders")).isOne());
+		}
+		finally {
+			FileSystemUtils.deleteRecursively(ApplicationName.DIRECTORIES.resolve("renamed-log"));
+		}
+	}
+
 	private static long append(ApplicationContext context, String name) {
 		@SuppressWarnings("unchecked")
 		ReplicatedLog<String> log = (ReplicatedLog<String>) context.getBean(OmniPaxosNode.class)
@@ -111,11 +143,12 @@ class SafeStartTests {
 		return new WebApplicationContextRunner()
 			.withInitializer((context) -> context.getBeanFactory()
 				.registerSingleton(Surroundings.class.getName(), Surroundings.MACHINE))
-			.withConfiguration(AutoConfigurations.of(OmniPaxosAutoConfiguration.class,
-					OmniPaxosNetworkAutoConfiguration.class, OmniPaxosDatabaseAutoConfiguration.class,
-					OmniPaxosFileStorageAutoConfiguration.class, OmniPaxosHttpTransportAutoConfiguration.class,
-					OmniPaxosJdbcStorageAutoConfiguration.class, OmniPaxosRocksDbStorageAutoConfiguration.class,
-					OmniPaxosLogAutoConfiguration.class, DataSourceAutoConfiguration.class))
+			.withConfiguration(
+					AutoConfigurations.of(OmniPaxosAutoConfiguration.class, OmniPaxosNetworkAutoConfiguration.class,
+							OmniPaxosDiscoveryAutoConfiguration.class, OmniPaxosDatabaseAutoConfiguration.class,
+							OmniPaxosFileStorageAutoConfiguration.class, OmniPaxosHttpTransportAutoConfiguration.class,
+							OmniPaxosJdbcStorageAutoConfiguration.class, OmniPaxosRocksDbStorageAutoConfiguration.class,
+							OmniPaxosLogAutoConfiguration.class, DataSourceAutoConfiguration.class))
 			.withPropertyValues("spring.application.name=shop", "spring.datasource.generate-unique-name=true")
 			.withPropertyValues(Stream.of(settings.split(" "))
 				.map((setting) -> "omnipaxos."

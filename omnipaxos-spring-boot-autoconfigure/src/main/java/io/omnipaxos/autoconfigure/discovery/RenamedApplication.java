@@ -33,10 +33,10 @@ final class RenamedApplication {
 			.toList();
 		if (!others.isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException("omnipaxos.cluster.name", null,
-					("must be set to start with empty logs, such as to '%s', because there are logs in %s. If they are"
-							+ " those of this application under its previous name, stop its instances, and move the"
-							+ " directory 'log' from there into %s instead")
-						.formatted(own.getFileName(), others, own));
+					("is needed for a new application next to the logs in %s. If this application had them under its"
+							+ " previous name, don't set it: stop its instances, and move the directory 'log' from there"
+							+ " into %s. To start with empty logs, set it, such as to '%s'")
+						.formatted(others, own, own.getFileName()));
 		}
 	}
 

@@ -2,7 +2,6 @@ package io.omnipaxos.autoconfigure.internal;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.omnipaxos.core.ServerConfig;
@@ -42,10 +41,10 @@ public interface ClusterFormation {
 	}
 
 	/**
-	 * Sets the check for a storage that the node takes over while it runs. If that
+	 * Sets the checks for a storage that the node takes over while it runs. If one
 	 * throws, the node stops instead.
 	 */
-	default void checkBeforeTakeOver(Consumer<StorageFactory> check) {
+	default void checkBeforeTakeOver(StorageChecks checks) {
 	}
 
 	/**

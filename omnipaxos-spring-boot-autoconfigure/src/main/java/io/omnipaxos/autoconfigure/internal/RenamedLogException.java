@@ -27,7 +27,7 @@ public final class RenamedLogException extends IllegalStateException {
 				If you have renamed a class, give it the previous name of its log: @ReplicatedEntry(name = "%1$s") on \
 				entries, or @ReplicatedState(name = "%1$s") on a state.
 				To start without that data, set 'omnipaxos.storage.given-up' to '%2$s'. It stays in the storage."""
-			.formatted(orphaned.getFirst(),
+			.formatted((orphaned.size() == 1) ? orphaned.getFirst() : "...",
 					Stream.concat(givenUp.stream(), orphaned.stream()).collect(Collectors.joining(",")));
 	}
 

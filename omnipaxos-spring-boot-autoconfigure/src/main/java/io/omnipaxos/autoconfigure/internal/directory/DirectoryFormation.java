@@ -2,12 +2,12 @@ package io.omnipaxos.autoconfigure.internal.directory;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.omnipaxos.autoconfigure.internal.DataSafety;
 import io.omnipaxos.autoconfigure.internal.LocalFormation;
 import io.omnipaxos.autoconfigure.internal.MemoryStorages;
+import io.omnipaxos.autoconfigure.internal.StorageChecks;
 import io.omnipaxos.core.Limits;
 import io.omnipaxos.core.ServerConfig;
 import io.omnipaxos.core.model.NodeId;
@@ -49,8 +49,7 @@ public final class DirectoryFormation implements LocalFormation {
 	/** Only if it is not. */
 	private volatile @Nullable WriterFailover failover;
 
-	private volatile Consumer<StorageFactory> takeOverCheck = (storage) -> {
-	};
+	private volatile StorageChecks takeOverChecks = StorageChecks.NONE;
 
 	private DirectoryFormation(SharedDirectory directory, String clusterName, NodeId self, StorageFactory storage,
 			@Nullable WriterClaim claim) {
@@ -109,7 +108,7 @@ public final class DirectoryFormation implements LocalFormation {
 			return streams;
 		}
 		FollowerStreams follower = new FollowerStreams(streams, this.directory::writer);
-		this.failover = new WriterFailover(this.directory, follower, (taken) -> this.takeOverCheck.accept(taken));
+		this.failover = new WriterFailover(this.directory, follower, () -> this.takeOverChecks);
 		return follower;
 	}
 
@@ -122,8 +121,8 @@ public final class DirectoryFormation implements LocalFormation {
 	}
 
 	@Override
-	public void checkBeforeTakeOver(Consumer<StorageFactory> check) {
-		this.takeOverCheck = check;
+	public void checkBeforeTakeOver(StorageChecks checks) {
+		this.takeOverChecks = checks;
 	}
 
 	@Override

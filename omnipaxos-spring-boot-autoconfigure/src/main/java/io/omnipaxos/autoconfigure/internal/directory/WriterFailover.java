@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
+import io.omnipaxos.autoconfigure.internal.StorageChecks;
 import io.omnipaxos.core.storage.StorageException;
-import io.omnipaxos.core.storage.StorageFactory;
 import io.omnipaxos.core.storage.StorageUnavailableException;
 import io.omnipaxos.node.OmniPaxosNode;
 import io.omnipaxos.support.internal.text.Repetitions;
@@ -34,7 +34,7 @@ final class WriterFailover implements AutoCloseable {
 
 	private final FollowerStreams streams;
 
-	private final Consumer<StorageFactory> storageCheck;
+	private final Supplier<StorageChecks> storageChecks;
 
 	private final ScheduledExecutorService thread = Pools.timer(DaemonThread.named("omnipaxos-failover"));
 
@@ -46,10 +46,10 @@ final class WriterFailover implements AutoCloseable {
 
 	private long reachedNanos;
 
-	WriterFailover(SharedDirectory directory, FollowerStreams streams, Consumer<StorageFactory> storageCheck) {
+	WriterFailover(SharedDirectory directory, FollowerStreams streams, Supplier<StorageChecks> storageChecks) {
 		this.directory = directory;
 		this.streams = streams;
-		this.storageCheck = storageCheck;
+		this.storageChecks = storageChecks;
 	}
 
 	/**
@@ -103,10 +103,13 @@ final class WriterFailover implements AutoCloseable {
 			return;
 		}
 		try {
-			// One that has started has passed the check, which may wait for a database.
+			StorageChecks ofStorage = this.storageChecks.get();
+			// A writer that has started has passed this check, which may wait for a
+			// database.
 			if (!this.streams.hasSeenWriter()) {
-				this.storageCheck.accept(claim.storage());
+				ofStorage.place().accept(claim.storage());
 			}
+			ofStorage.names().accept(claim.storage());
 		}
 		catch (RuntimeException | Error ex) {
 			claim.close();
