@@ -114,8 +114,9 @@ class DatabaseManifestTests {
 		environment.putAll(Map.of("SPRING_DATASOURCE_URL", url, "SPRING_DATASOURCE_USERNAME", "postgres",
 				"SPRING_DATASOURCE_PASSWORD", ""));
 		SpringApplicationBuilder application = new SpringApplicationBuilder(KeyValueApplication.class)
-			.properties("spring.config.name=none", "server.address=127.0.0.1", "server.port=0", "kv.timeout=60s",
-					"management.endpoints.web.exposure.include=*", "management.endpoint.health.show-details=always",
+			.properties("spring.config.name=none", "spring.application.name=shop", "server.address=127.0.0.1",
+					"server.port=0", "kv.timeout=60s", "management.endpoints.web.exposure.include=*",
+					"management.endpoint.health.show-details=always",
 					"management.endpoint.omnipaxos.access=unrestricted", "omnipaxos.console.enabled=true")
 			.initializers((context) -> context.getEnvironment()
 				.getPropertySources()

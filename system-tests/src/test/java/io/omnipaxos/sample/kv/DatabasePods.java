@@ -20,9 +20,10 @@ import io.omnipaxos.test.FreePorts;
 final class DatabasePods implements Pods, AutoCloseable {
 
 	/** The settings of OmniPaxos are those of the manifest. */
-	private static final List<String> SETTINGS = List.of("--spring.config.name=none", "--server.address=127.0.0.1",
-			"--management.endpoints.web.exposure.include=*", "--management.endpoint.health.show-details=always",
-			"--management.endpoint.omnipaxos.access=unrestricted", "--spring.mvc.problemdetails.enabled=true");
+	private static final List<String> SETTINGS = List.of("--spring.config.name=none", "--spring.application.name=shop",
+			"--server.address=127.0.0.1", "--management.endpoints.web.exposure.include=*",
+			"--management.endpoint.health.show-details=always", "--management.endpoint.omnipaxos.access=unrestricted",
+			"--spring.mvc.problemdetails.enabled=true");
 
 	private final PodTemplate template;
 

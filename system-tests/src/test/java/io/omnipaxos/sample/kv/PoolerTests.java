@@ -89,9 +89,9 @@ class PoolerTests {
 	private static ConfigurableApplicationContext startShop(String url, String urlOfLogs) {
 		Supplier<ConfigurableApplicationContext> start = () -> new SpringApplicationBuilder(Shop.class)
 			.web(WebApplicationType.NONE)
-			.run("--spring.config.name=none", "--spring.datasource.url=" + url, "--spring.datasource.username=postgres",
-					"--omnipaxos.cluster.discovery=database", "--omnipaxos.storage.jdbc.initialize-schema=always",
-					"--omnipaxos.storage.jdbc.url=" + urlOfLogs);
+			.run("--spring.config.name=none", "--spring.application.name=shop", "--spring.datasource.url=" + url,
+					"--spring.datasource.username=postgres", "--omnipaxos.cluster.discovery=database",
+					"--omnipaxos.storage.jdbc.initialize-schema=always", "--omnipaxos.storage.jdbc.url=" + urlOfLogs);
 		return CompletableFuture.supplyAsync(start, (task) -> new Thread(task).start()).join();
 	}
 

@@ -69,8 +69,10 @@ class SharedLogIT {
 		SampleNode.Site site = new SampleNode.Site("127.0.0.1", port,
 				List.of("env", "--chdir=" + this.directory.toAbsolutePath()));
 		SampleNode node = new SampleNode(site, this.directory.resolve("instance-%d.log".formatted(++this.started)),
-				UnpackedSample.program(), List.of("--spring.config.name=none", "--server.address=127.0.0.1",
-						"--server.port=" + port, "--management.endpoints.web.exposure.include=*"));
+				UnpackedSample.program(),
+				List.of("--spring.config.name=none", "--omnipaxos.cluster.discovery=directory",
+						"--server.address=127.0.0.1", "--server.port=" + port,
+						"--management.endpoints.web.exposure.include=*"));
 		this.running.add(node);
 		node.start();
 		node.awaitHealthy();
