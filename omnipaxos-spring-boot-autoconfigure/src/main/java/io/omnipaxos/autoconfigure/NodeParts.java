@@ -53,7 +53,9 @@ record NodeParts(@Nullable Transport transport, StorageFactory storage) {
 			checks.place().accept(storage);
 			checks.names().accept(storage);
 		}
-		if (properties.storage().type() != Storage.Type.MEMORY && !beans.getBean(Surroundings.class).isForTests()) {
+		// A directory only counts as memory if a backup was restored to it for that.
+		Storage.Type type = properties.storage().type();
+		if ((type == null || type == Storage.Type.JDBC) && !beans.getBean(Surroundings.class).isForTests()) {
 			refuseMemory(formation.safety(storage), environment);
 		}
 		return new NodeParts(transport, storage);
